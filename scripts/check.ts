@@ -1,24 +1,15 @@
 /** `npm run check`: format, lint, types, generated files, dead code, and the unit tests, which include the import rules and tidy. */
-import { SOURCE_ROOTS } from './import-graph.ts'
 import { runStep, type StepResult } from './steps.ts'
-
-/** Folders and files with a TypeScript configuration. */
-const TYPE_ROOTS = [
-  'contract',
-  'broker',
-  'electron',
-  'electron/tsconfig.preload.json',
-  'renderer',
-  'e2e',
-  'scripts',
-] as const
 
 /** Runs every check. Vitest writes its report to the file `unitReport`. */
 export async function runChecks(unitReport: string | null): Promise<StepResult[]> {
   const results: StepResult[] = []
   results.push(await runStep('format', ['biome', 'check', '.']))
-  results.push(await runStep('lint', ['oxlint', '--type-aware', '--deny-warnings', ...SOURCE_ROOTS]))
-  for (const folder of TYPE_ROOTS) results.push(await runStep(`types in ${folder}`, ['tsc', '-p', folder]))
+  // The linter needs the types of all files, so it also reports the errors of the compiler.
+  results.push(
+    await runStep('lint and types', ['oxlint', '--type-aware', '--type-check', '--deny-warnings', '.']),
+  )
+  results.push(await runStep('types of the preload script', ['tsc', '-p', 'electron/tsconfig.preload.json']))
   results.push(await runStep('generated files', ['node', 'scripts/generate.ts', '--check']))
   results.push(await runStep('dead code', ['knip']))
   const report =

@@ -9,7 +9,7 @@ export interface Import {
 }
 
 /** Folders with source code. */
-export const SOURCE_ROOTS = [
+const SOURCE_ROOTS = [
   'contract',
   'broker',
   'electron',
