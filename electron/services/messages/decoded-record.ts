@@ -2,7 +2,6 @@ import type { SchemaKey } from '#broker/serde/schema-frame'
 import { RecordView } from '#broker/wire/record'
 import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/messages'
 import type { SchemaDecoder, SchemaDecoders } from '../schema-decoders.ts'
-import { decodedBytes, isUtf8 } from './payload-format.ts'
 import {
   decodeWithSchema,
   findSchemaPayload,
@@ -10,7 +9,8 @@ import {
   type PayloadPart,
   type SchemaPayload,
   type SchemaText,
-} from './schema-payload.ts'
+} from '../schema-payload.ts'
+import { decodedBytes, isUtf8 } from './payload-format.ts'
 
 type Schemas = Pick<SchemaDecoders, 'find'>
 

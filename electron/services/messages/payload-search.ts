@@ -6,9 +6,9 @@
  */
 import type { RecordView } from '#broker'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
+import type { PayloadPart } from '../schema-payload.ts'
 import { compileByteSearch } from './byte-search.ts'
 import { DecodedRecord } from './decoded-record.ts'
-import type { PayloadPart } from './schema-payload.ts'
 
 /** Returns false if the shown text of the payload does not contain the text. */
 export type PayloadSearch = (record: RecordView, part: PayloadPart) => boolean

@@ -9,8 +9,8 @@ import {
   VALUE_PART_BYTES,
   type ValuePart,
 } from '#contract/messages'
+import type { SchemaText } from '../schema-payload.ts'
 import { decodeAs, hexText } from './payload-format.ts'
-import type { SchemaText } from './schema-payload.ts'
 
 /** Number of bytes that are decoded for a preview. A character has at most four bytes. */
 const PREVIEW_BYTES = PREVIEW_CHARACTERS * 4

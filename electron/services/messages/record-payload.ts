@@ -8,10 +8,10 @@ import {
   VALUE_PART_BYTES,
 } from '#contract/messages'
 import type { SchemaDecoders } from '../schema-decoders.ts'
+import type { PayloadPart } from '../schema-payload.ts'
 import { type DecodablePart, DecodedRecord } from './decoded-record.ts'
 import { payloadOf, startOfValue } from './payload.ts'
 import { decoderFor } from './payload-format.ts'
-import type { PayloadPart } from './schema-payload.ts'
 
 export interface PayloadReader {
   /** Returns the complete payload. */

@@ -2,8 +2,8 @@
 import type { BatchHeader, RecordView } from '#broker'
 import { int64ToJson } from '#broker/base/int64'
 import type { PayloadFormats, RecordPreview } from '#contract/messages'
+import type { PayloadPart, SchemaText } from '../schema-payload.ts'
 import { previewOf } from './payload.ts'
-import type { PayloadPart, SchemaText } from './schema-payload.ts'
 
 export interface RowSource extends Pick<RecordPreview, 'topicId' | 'partition'> {
   readonly formats: PayloadFormats

@@ -2,7 +2,7 @@
 import { describeError } from '#broker/base/logger'
 import { readSchemaFrame, SCHEMA_HEADERS, type SchemaKey } from '#broker/serde/schema-frame'
 import { RecordCursor, RecordView, readRecord } from '#broker/wire/record'
-import type { SchemaDecoder } from '../schema-decoders.ts'
+import type { SchemaDecoder } from './schema-decoders.ts'
 
 export type PayloadPart = 'key' | 'value'
 
