@@ -14,6 +14,7 @@ import { offsets } from './offsets.ts'
 import { producing } from './producing.ts'
 import { schemas } from './schemas.ts'
 import { settings } from './settings.ts'
+import { sql } from './sql.ts'
 import { system } from './system.ts'
 import { topics } from './topics.ts'
 import { transactions } from './transactions.ts'
@@ -33,6 +34,7 @@ export const contract = {
   history,
   transactions,
   schemas,
+  sql,
   acls,
   users,
   changes,

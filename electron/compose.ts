@@ -9,6 +9,7 @@ import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { startDemo } from '../resources/demo/demo.ts'
 import { APP_ROOT } from './platform/app-root.ts'
 import { clusterDirectoryIn } from './platform/data-directory.ts'
+import { localAddressWriter } from './platform/local-address.ts'
 import type { Platform } from './platform/platform.ts'
 import { createAclsService } from './services/acls/acls-service.ts'
 import { ACTIVITY_SCHEMA, Activity } from './services/activity/activity.ts'
@@ -34,6 +35,7 @@ import { schemasContract } from './services/schemas/schemas-contract.ts'
 import { createSchemasService } from './services/schemas/schemas-service.ts'
 import { ServiceThread } from './services/service-thread.ts'
 import { createSettingsService } from './services/settings/settings-service.ts'
+import { type SqlOptions, SqlService } from './services/sql/sql-service.ts'
 import { createSystemService } from './services/system/system-service.ts'
 import { createTopicsService } from './services/topics/topics-service.ts'
 import { createTransactionsService } from './services/transactions/transactions-service.ts'
@@ -58,6 +60,7 @@ export interface AppOptions {
   readonly isDemoAllowed: boolean
   /** Prints one line in the terminal. */
   readonly printNotice: (line: string) => void
+  readonly sql?: SqlOptions
 }
 
 export interface App {
@@ -107,6 +110,7 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
       }),
   })
   resources.defer(() => host.dispose())
+  host.onChange(localAddressWriter(platform.dataDirectory, host))
   const connections = new Connections({
     profiles,
     secrets,
@@ -153,7 +157,17 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
   })
   resources.defer(() => sampler.dispose())
   const messages = createMessagesService(connections, { records: reader.records, clock, jobs })
-  return {
+  const sql = new SqlService({
+    ...options.sql,
+    dataDirectory: platform.dataDirectory,
+    access: connections,
+    services: () => app.services,
+    jobs,
+    clock,
+    logger: logger.child('sql'),
+  })
+  resources.defer(() => sql.dispose())
+  const app: App = {
     services: {
       connections: connections.service,
       localCluster: createLocalClusterService(host, rolling),
@@ -178,6 +192,7 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
         nameOf: (connectionId) => connections.nameOf(connectionId),
         clock,
       }),
+      sql: sql.service,
       jobs: jobs.service,
       activity: activity.service,
       settings: createSettingsService(settings),
@@ -196,6 +211,7 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
     },
     dispose: () => resources.dispose(),
   }
+  return app
 }
 
 function portsMovedLine({ from, to }: PortMove): string {

@@ -16,6 +16,7 @@ const buildStamp = path.join(root, 'dist', '.loupe-build')
 const COMMANDS = {
   start: { script: 'scripts/start.ts', needsBuild: true },
   cluster: { script: 'dist/main/cluster.js', nodeFlags: LONG_RUNNING_NODE_FLAGS, needsBuild: true },
+  sql: { script: 'dist/main/sql.js', needsBuild: true },
   build: { needsBuild: true },
   dev: { script: 'scripts/dev.ts', needsBuild: true },
   test: { script: 'scripts/test.ts', needsBuild: true },

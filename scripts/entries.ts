@@ -5,6 +5,7 @@ export const entries = {
   main: 'electron/main.ts',
   headless: 'electron/headless.ts',
   cluster: 'electron/cluster.ts',
+  sql: 'electron/sql.ts',
   library: 'broker/index.ts',
   ...workerEntries,
 } as const

@@ -7,6 +7,7 @@ export const workerEntries = {
   'schema-registry': 'broker/node/registry-worker.ts',
   'message-reader': 'electron/services/messages/reader-worker.ts',
   'schema-reader': 'electron/services/schemas/schemas-worker.ts',
+  'sql-engine': 'electron/services/sql/sql-worker.ts',
 } as const
 
 /** A worker that `launch.ts` can start. */

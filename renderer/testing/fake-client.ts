@@ -27,6 +27,7 @@ import { fakeMessages } from './fake-messages.ts'
 import { fakeOffsets } from './fake-offsets.ts'
 import { fakeProducing } from './fake-producing.ts'
 import { fakeSchemas } from './fake-schemas.ts'
+import { fakeSql } from './fake-sql.ts'
 import { createChangeNotifier, pauseMs } from './fake-stream.ts'
 import { fakeTopics } from './fake-topics.ts'
 import { fakeTransactions } from './fake-transactions.ts'
@@ -66,6 +67,7 @@ export function createFakeClient(options: FakeClientOptions = {}): AppClient {
     schemas: fakeSchemas(context),
     acls: fakeAcls(context),
     users: fakeUsers(context),
+    sql: fakeSql(),
     changes: fakeChanges(context),
     activity: fakeActivity(),
     jobs: fakeJobs(),

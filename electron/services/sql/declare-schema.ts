@@ -1,0 +1,79 @@
+/** Adds the fields of a registered schema to a shape. The decoded JSON alone does not show decimals, maps and int64. */
+import protobuf from 'protobufjs'
+import { parseAvroSchema } from '#broker/serde/avro/avro-codec'
+import { type AvroType, nameOfType } from '#broker/serde/avro/avro-type'
+import { hasWrappers } from '#broker/serde/avro/union-text'
+import { parseProtoFile } from '#broker/serde/protobuf/parse-protobuf'
+import type { SchemaText } from '#broker/serde/schema-codec'
+import { fieldOf, itemsOf, Kind, MAX_TYPED_DEPTH, type Shape } from './shape.ts'
+
+/** `message` is the full name of a Protobuf message. The types of JSON Schema come from the values. */
+export function declareSchema(shape: Shape, schema: SchemaText, message: string): void {
+  if (schema.type === 'AVRO') {
+    const type = parseAvroSchema(schema)
+    if (type.kind === 'record') declareAvro(shape, type, [])
+  } else if (schema.type === 'PROTOBUF') {
+    const type = parseProtoFile(schema.text, schema.references).types[0]?.root.lookupType(message)
+    if (type !== undefined) declareMessage(shape, type, [])
+  }
+}
+
+const SCALARS: readonly (readonly [RegExp, number])[] = [
+  [/^bool/, Kind.boolean],
+  [/^(float|double)$/, Kind.fraction],
+  [/^(long|int|[su]?int\d\d|s?fixed\d\d)$/, Kind.integer],
+]
+
+function declareScalar(shape: Shape, name: string): void {
+  const kind = SCALARS.find(([pattern]) => pattern.test(name))?.[1] ?? Kind.text
+  shape.kinds |= kind
+  if (kind === Kind.fraction || name.endsWith('64')) shape.hint = 'number'
+}
+
+function declareItems(shape: Shape, isMap: boolean): Shape {
+  shape.kinds |= isMap ? Kind.object : Kind.list
+  if (isMap) shape.hint = 'map'
+  return itemsOf(shape)
+}
+
+function declareAvro(shape: Shape | null, type: AvroType, parents: readonly AvroType[]): void {
+  if (shape === null || type.kind === 'null' || parents.includes(type) || parents.length >= MAX_TYPED_DEPTH)
+    return
+  const path = [...parents, type]
+  const logical = 'logical' in type ? type.logical : undefined
+  if (type.kind === 'record') {
+    shape.kinds |= Kind.object
+    for (const field of type.fields) declareAvro(fieldOf(shape, field.name), field.type, path)
+  } else if (type.kind === 'union') {
+    for (const branch of type.branches.filter(({ kind }) => kind !== 'null'))
+      declareAvro(hasWrappers(type) ? fieldOf(shape, nameOfType(branch)) : shape, branch, parents)
+  } else if (type.kind === 'array') declareAvro(declareItems(shape, false), type.items, path)
+  else if (type.kind === 'map') declareAvro(declareItems(shape, true), type.values, path)
+  else if (logical?.name === 'decimal') {
+    shape.kinds |= Kind.fraction | Kind.exact
+    shape.scale = Math.max(shape.scale, logical.scale)
+  } else if (logical?.name === 'time')
+    shape.kinds |= { date: Kind.date, time: Kind.text, timestamp: Kind.timestamp, local: Kind.timestamp }[
+      logical.kind
+    ]
+  else declareScalar(shape, type.kind)
+}
+
+function declareMessage(shape: Shape, type: protobuf.Type, parents: readonly protobuf.Type[]): void {
+  if (type.fullName.startsWith('.google.protobuf.')) {
+    // These messages have their own JSON form.
+    if (type.name === 'Timestamp') shape.kinds |= Kind.timestamp
+    if (type.name.endsWith('Int64Value')) declareScalar(shape, 'int64')
+    return
+  }
+  if (parents.includes(type) || parents.length >= MAX_TYPED_DEPTH / 2) return
+  shape.kinds |= Kind.object
+  for (const field of type.fieldsArray) {
+    const column = fieldOf(shape, field.jsonName)
+    if (column === null) continue
+    const value = field.map || field.repeated ? declareItems(column, field.map) : column
+    if (field.resolvedType instanceof protobuf.Type)
+      declareMessage(value, field.resolvedType, [...parents, type])
+    else declareScalar(value, field.resolvedType === null ? field.type : 'enum')
+  }
+}

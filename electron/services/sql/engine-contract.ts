@@ -1,0 +1,92 @@
+/** The methods of the thread `sql-engine`. The app and the thread have the same version, so nothing is validated. */
+import { z } from 'zod'
+import { query, stream } from '#contract/define'
+import type {
+  SqlColumn,
+  SqlExportFormat,
+  SqlFunction,
+  SqlProgress,
+  SqlResult,
+  SqlRow,
+  SqlScope,
+  SqlStatement,
+  TopicScan,
+} from '#contract/sql'
+import type { SqlSpan } from '#contract/sql-text'
+import type { ClusterAddress } from '../cluster-access.ts'
+import type { Demand, ParsedStatement } from './parse-statement.ts'
+
+export interface SqlLimits {
+  /** Memory of DuckDB. A query that needs more spills to disk. */
+  readonly memoryBytes: number
+  /** Applies separately to the records of a topic, to spilled data, and to the result. */
+  readonly diskBytes: number
+  /** Size of all snapshots. */
+  readonly snapshotBytes: number
+  readonly resultRows: number
+  /** Time for the statement, after its topics are read. */
+  readonly timeoutMs: number
+}
+
+export interface EngineSettings {
+  /** Contains snapshots, results and temporary files. */
+  readonly folder: string
+  /** The only folder whose files queries can read. */
+  readonly filesFolder: string
+  readonly limits: SqlLimits
+}
+
+export interface TopicSource {
+  /** Identifies the snapshot. A topic that was created again has another key. */
+  readonly key: string
+  readonly address: ClusterAddress
+  readonly topic: string
+  readonly demand: Demand
+  readonly mayBeCompacted: boolean
+  readonly sizeBytes: number | null
+}
+
+/** A table `kafka.*`. */
+export interface RowSource {
+  readonly columns: Readonly<Record<string, string>>
+  readonly rows: readonly (readonly unknown[])[]
+  readonly notes: readonly string[]
+}
+
+export interface RunCall extends EngineSettings {
+  readonly statement: SqlStatement
+  readonly scope: SqlScope
+  readonly resultFile: string
+  /** By the name of their view. */
+  readonly sources: Readonly<Record<string, TopicSource | RowSource>>
+  /** Replace tables with views, and relative paths with absolute paths. */
+  readonly edits: readonly SqlSpan[]
+}
+
+export interface StoredResult {
+  readonly resultFile: string
+  readonly columns: readonly SqlColumn[]
+  /** The file of a truncated result has one more row. */
+  readonly rowCount: number
+}
+
+const method = <Input, Output>(doc: string) =>
+  query({ doc, input: z.custom<Input>(), output: z.custom<Output>(), errors: [] })
+
+export const engineContract = {
+  engine: {
+    parse: method<SqlStatement, ParsedStatement>('The tables and files of a statement.'),
+    explain: method<{ folder: string; source: TopicSource }, TopicScan>('As sql.explain, for one topic.'),
+    run: stream({
+      doc: 'As sql.run.',
+      input: z.custom<RunCall>(),
+      item: z.custom<SqlProgress | SqlResult>(),
+      errors: [],
+    }),
+    rows: method<StoredResult & { offset: number }, SqlRow[]>('As sql.rows.'),
+    export: method<StoredResult & { format: SqlExportFormat; filePath: string }, null>('As sql.export.'),
+    columns: method<TopicSource, SqlColumn[]>('As sql.columns.'),
+    functions: method<null, SqlFunction[]>('As sql.functions.'),
+    deleteSnapshots: method<{ folder: string }, null>('As sql.deleteSnapshots.'),
+  },
+} as const

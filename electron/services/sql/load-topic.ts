@@ -1,0 +1,219 @@
+/** Makes the records of a topic available as Parquet files: from its snapshot, from Kafka, or from both. */
+import { randomUUID } from 'node:crypto'
+import fs from 'node:fs'
+import path from 'node:path'
+import { type OffsetRange, systemRuntime } from '#broker'
+import { AppError } from '#contract/errors'
+import { NEWEST_RECORDS, type SqlProgress, type SqlScope } from '#contract/sql'
+import { quoteText } from '#contract/sql-text'
+import type { SchemaDecoders } from '../schema-decoders.ts'
+import type { DuckDbSession } from './duckdb-session.ts'
+import type { TopicSource } from './engine-contract.ts'
+import { planScan, type ScanPlan, type TopicAccess } from './plan-scan.ts'
+import { countOffsets, newestOffsets, readRanges } from './read-ranges.ts'
+import { RecordLines } from './record-lines.ts'
+import type { Snapshot, SnapshotStore } from './snapshot-store.ts'
+import { OVER_LIMIT } from './sql-errors.ts'
+import { columnsOf, emptyContent, notesOf, selectLines, type TopicContent } from './topic-content.ts'
+
+const SAMPLE_RECORDS = 200
+/** A snapshot with this number of files is read again, because many small files are slow. */
+const MAX_SNAPSHOT_FILES = 200
+/** Size of the rows that each thread of DuckDB collects before it writes them. */
+const ROW_GROUP_BYTES = 16 * 1024 * 1024
+const PROGRESS_RECORDS = 1_000
+
+export interface TopicReader extends TopicAccess {
+  readonly source: TopicSource
+  readonly schemas: SchemaDecoders | null
+}
+
+export interface TopicLoad extends TopicReader {
+  readonly scope: SqlScope
+  readonly session: DuckDbSession
+  readonly snapshots: SnapshotStore
+  readonly workFolder: string
+  readonly maxDiskBytes: number
+  /** Receives the records and bytes that were read from Kafka. */
+  readonly totals: { readRecords: number; readBytes: number }
+  readonly report: (progress: SqlProgress) => void
+}
+
+export interface LoadedTable {
+  readonly select: string
+  readonly columnNames: readonly string[]
+  readonly files: readonly string[]
+  readonly notes: readonly string[]
+  readonly snapshotAtMs?: number
+}
+
+export async function loadTopic(load: TopicLoad): Promise<LoadedTable> {
+  const { source, topic, scope } = load
+  const snapshot = load.snapshots.find(source.key)
+  if (scope === 'snapshot' && snapshot !== null)
+    return { ...snapshotTable(topic, snapshot), snapshotAtMs: snapshot.takenAtMs }
+  const plan = await planScan(load, source.demand)
+  const isCut = scope === 'newest' && countOffsets(plan.ranges) > NEWEST_RECORDS
+  const { base, recordCount } = chooseRead(source, plan, snapshot)
+  const isWhole = recordCount >= countOffsets(plan.log) && plan.keys === null && source.demand.needsValues
+  if (!isCut && (base !== null || isWhole)) return snapshotTable(topic, await refresh(load, plan.log, base))
+
+  // The selected records may not have all columns.
+  const sample = source.demand.needsValues ? await sampleContent(load, plan.log) : emptyContent()
+  const content = { ...emptyContent(), shape: sample.shape }
+  const ranges = isCut ? newestOffsets(plan.ranges, NEWEST_RECORDS) : plan.ranges
+  const file = await readToFile(load, {
+    ...source.demand,
+    ranges,
+    content,
+    keys: plan.keys,
+    hasText: sample.textCount > 0,
+  })
+  const cut = isCut
+    ? [
+        `Only the newest ${NEWEST_RECORDS.toLocaleString('en')} of ${countOffsets(plan.ranges).toLocaleString('en')} records of ${topic} were used.`,
+      ]
+    : []
+  return {
+    select: selectFiles([file]),
+    files: [file],
+    columnNames: columnsOf(content).map(({ name }) => name),
+    notes: [...cut, ...plan.notes, ...notesOf(topic, content)],
+  }
+}
+
+/** Returns the snapshot as `base` if its refresh reads no more records than the plan. */
+export function chooseRead(
+  source: TopicSource,
+  plan: ScanPlan,
+  snapshot: Snapshot | null,
+): { readonly base: Snapshot | null; readonly recordCount: number } {
+  const direct = {
+    base: null,
+    recordCount: Math.min(countOffsets(plan.ranges), source.demand.limit ?? Number.POSITIVE_INFINITY),
+  }
+  // Compaction removes records that the snapshot has. A schema that was missing may be available again.
+  if (snapshot === null || source.mayBeCompacted || snapshot.content.undecodedCount > 0) return direct
+  const isTruncated = snapshot.log.some(({ partition, to }) => to > (plan.log[partition]?.to ?? -1))
+  const recordCount = countOffsets(newerOffsets(plan.log, snapshot))
+  return isTruncated || snapshot.files.length >= MAX_SNAPSHOT_FILES || recordCount > direct.recordCount
+    ? direct
+    : { base: snapshot, recordCount }
+}
+
+export function newerOffsets(log: readonly OffsetRange[], snapshot: Snapshot | null): OffsetRange[] {
+  return log.map((range) => ({
+    ...range,
+    from: Math.max(range.from, snapshot?.log[range.partition]?.to ?? 0),
+  }))
+}
+
+/** Reads the newest records for their columns. */
+export async function sampleContent(reader: TopicReader, log: readonly OffsetRange[]): Promise<TopicContent> {
+  const content = emptyContent()
+  const lines = new RecordLines({ ...reader, content, keys: null, needsValues: true, write: () => {} })
+  await readRanges({
+    ...reader,
+    ranges: newestOffsets(log, Math.max(SAMPLE_RECORDS, 2 * log.length)),
+    visit: (record, partition) => lines.add(record, partition),
+  })
+  return content
+}
+
+async function refresh(
+  load: TopicLoad,
+  log: readonly OffsetRange[],
+  base: Snapshot | null,
+): Promise<Snapshot> {
+  const takenAtMs = systemRuntime.clock.nowMs()
+  const content = base === null ? emptyContent() : structuredClone(base.content)
+  const ranges = newerOffsets(log, base)
+  const isCurrent = base !== null && countOffsets(ranges) === 0
+  const file = isCurrent ? null : await readToFile(load, { ranges, content, keys: null, needsValues: true })
+  // All files of a snapshot must have the same columns.
+  if (base !== null && JSON.stringify(columnsOf(content)) !== JSON.stringify(columnsOf(base.content)))
+    return refresh(load, log, null)
+  return load.snapshots.save(load.source.key, { takenAtMs, log, content, files: base?.files ?? [] }, file)
+}
+
+function snapshotTable(topic: string, snapshot: Snapshot): LoadedTable {
+  const files = snapshot.files.map((file) => file.path)
+  // Retention may have deleted records since the first file was written.
+  const starts = snapshot.log.map(({ from }) => from)
+  const filter = starts.some((from) => from > 0)
+    ? ` WHERE _offset >= [${starts.join(', ')}][_partition + 1]`
+    : ''
+  return {
+    select: selectFiles(files) + filter,
+    files,
+    columnNames: columnsOf(snapshot.content).map(({ name }) => name),
+    notes: notesOf(topic, snapshot.content),
+  }
+}
+
+function selectFiles(files: readonly string[]): string {
+  return `FROM read_parquet([${files.map(quoteText).join(', ')}], hive_partitioning = false)`
+}
+
+interface FileRead extends Pick<ScanPlan, 'ranges' | 'keys'> {
+  readonly content: TopicContent
+  readonly needsValues: boolean
+  readonly limit?: number | undefined
+  /** Adds the column `_value` even if these records do not need it. */
+  readonly hasText?: boolean
+}
+
+/** The types are known only after the last record. So the records are first written as JSON, and then converted. */
+async function readToFile(load: TopicLoad, read: FileRead): Promise<string> {
+  const { topic, totals, report } = load
+  const file = path.join(load.workFolder, randomUUID())
+  const totalRecords = Math.min(countOffsets(read.ranges), read.limit ?? Number.POSITIVE_INFINITY)
+  const descriptor = fs.openSync(file, 'w')
+  let sizeBytes = 0
+  let doneRecords = 0
+  const lines = new RecordLines({
+    ...load,
+    ...read,
+    write: (bytes) => {
+      sizeBytes += bytes.length
+      if (sizeBytes > load.maxDiskBytes) throw new AppError('invalid-input', OVER_LIMIT)
+      fs.writeFileSync(descriptor, bytes)
+    },
+  })
+  try {
+    await readRanges({
+      ...load,
+      ranges: read.ranges,
+      maxRecords: read.limit,
+      visit: (record, partition) => {
+        const loading = lines.add(record, partition)
+        if (loading !== null) return loading
+        if (doneRecords % PROGRESS_RECORDS === 0)
+          report({ step: `Reading ${topic}`, doneRecords, totalRecords })
+        doneRecords += 1
+        totals.readBytes += record.keyEnd - record.keyStart + record.valueEnd - record.valueStart
+        return null
+      },
+    })
+    lines.flush()
+  } finally {
+    fs.closeSync(descriptor)
+  }
+  totals.readRecords += doneRecords
+  report({ step: `Converting ${topic} to columns`, doneRecords: 0, totalRecords: 0 })
+  const groupRows = Math.max(
+    1,
+    Math.min(122_880, Math.ceil((ROW_GROUP_BYTES * doneRecords) / (sizeBytes + 1))),
+  )
+  const select = selectLines(
+    read.hasText ? { ...read.content, textCount: 1 } : read.content,
+    file,
+    lines.maxLineBytes,
+  )
+  await load.session.texts(
+    `COPY (${select}) TO ${quoteText(`${file}.parquet`)} (FORMAT parquet, ROW_GROUP_SIZE ${groupRows})`,
+    load.signal,
+  )
+  fs.rmSync(file)
+  return `${file}.parquet`
+}

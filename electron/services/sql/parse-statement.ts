@@ -1,0 +1,167 @@
+/** Parses a statement with DuckDB, and finds the tables and files that it reads. */
+import { AppError } from '#contract/errors'
+import type { SqlStatement } from '#contract/sql'
+import { quoteText, type SqlSpan, sqlParameters, sqlStatements, sqlTokens } from '#contract/sql-text'
+import type { DuckDbSession } from './duckdb-session.ts'
+import { type EditedText, editText, offsetOfByte } from './edited-text.ts'
+import { errorAt, syntaxError } from './sql-errors.ts'
+import {
+  allNodes,
+  type Condition,
+  conditionsOf,
+  limitOf,
+  needsValues,
+  type SyntaxNode,
+  tableNodes,
+} from './syntax-tree.ts'
+
+/** A use of a table. The positions refer to the text after `bindParameters`. */
+export interface TableUse {
+  /** For example `['kafka', 'topics']`. */
+  readonly names: readonly string[]
+  readonly start: number
+  readonly end: number
+  readonly hasAlias: boolean
+  /** True for a name in single quotes. */
+  readonly isString: boolean
+  readonly demand: Demand
+}
+
+/** The records of a topic that a statement needs. Timestamps are in ms. */
+export interface Demand {
+  readonly conditions: readonly Condition<string>[]
+  readonly limit?: number | undefined
+  readonly needsValues: boolean
+}
+
+export interface ParsedStatement {
+  readonly tables: readonly TableUse[]
+  /** The paths in calls such as `read_csv('a.csv')`. */
+  readonly files: readonly SqlSpan[]
+}
+
+interface Serialized {
+  readonly error_type?: string
+  readonly error_message?: string
+  readonly position?: string
+  readonly statements?: readonly { readonly node: SyntaxNode }[]
+}
+
+interface Parser {
+  readonly session: DuckDbSession
+  readonly signal: AbortSignal
+}
+
+/** Replaces parameters with literals. A value is a number if it looks like one, unless it has single quotes. */
+export function bindParameters({ text, parameters }: Pick<SqlStatement, 'text' | 'parameters'>): EditedText {
+  const [statement, second] = sqlStatements(text)
+  if (statement === undefined)
+    throw new AppError('invalid-input', 'The query is empty. Write a SELECT statement.')
+  if (second !== undefined) throw errorAt(second.start, 'Run one statement at a time.')
+  if (text.includes('\0')) throw errorAt(text.indexOf('\0'), 'The query contains a NUL character.')
+  const edits = sqlParameters(statement.text).map((use) => {
+    const value = Object.hasOwn(parameters, use.text) ? parameters[use.text] : undefined
+    if (value === undefined)
+      throw errorAt(statement.start + use.start, `The parameter :${use.text} needs a value.`)
+    return {
+      ...use,
+      text: /^-?(0|[1-9]\d*)(\.\d+)?$/.test(value)
+        ? `(${value})`
+        : quoteText(value.replace(/^'(.*)'$/s, '$1')),
+    }
+  })
+  return editText({ text: statement.text, originalOffset: (offset) => statement.start + offset }, edits)
+}
+
+/** @throws AppError invalid-input for a syntax error, and for every statement but SELECT. */
+export async function parseStatement(statement: EditedText, parser: Parser): Promise<ParsedStatement> {
+  const { text } = statement
+  const parsed = await serialize(text, parser)
+  if (parsed.error_type === 'parser') {
+    // The parser counts code points.
+    const offset = Array.from(text)
+      .slice(0, Number(parsed.position ?? 0))
+      .join('').length
+    throw syntaxError(statement, offset, parsed.error_message ?? '')
+  }
+  const root = parsed.statements?.length === 1 ? parsed.statements[0]?.node : undefined
+  if (root === undefined)
+    throw errorAt(
+      statement.originalOffset(0),
+      /\bpivot\b/i.test(text)
+        ? "PIVOT needs its values, for example ON city IN ('Gent', 'Wien')."
+        : 'Only SELECT, DESCRIBE and SUMMARIZE can run. To write a result, export it or produce it to a topic.',
+    )
+  const tokens = sqlTokens(text)
+  const spanOf = (node: SyntaxNode, tokenCount: number) => {
+    const start = offsetOfByte(text, node.query_location ?? 0)
+    return { start, end: tokens.filter(({ end }) => end > start)[tokenCount - 1]?.end ?? start }
+  }
+  const tables: TableUse[] = []
+  for (const node of tableNodes(root)) {
+    const names = [node.catalog_name ?? '', node.schema_name ?? '', node.table_name ?? ''].filter(Boolean)
+    const span = spanOf(node, 2 * names.length - 1)
+    // The parser copies some expressions, such as the operand of CASE.
+    if (tables.some(({ start }) => start === span.start)) continue
+    const conditions: Condition<string>[] = []
+    for (const condition of conditionsOf(root, node)) conditions.push(...(await evaluate(condition, parser)))
+    const demand = { conditions, limit: limitOf(root, node), needsValues: needsValues(root) }
+    const hasAlias =
+      Boolean(node.alias) ||
+      /^(describe|desc|summarize|show|table)$/i.test(
+        tokens.findLast(({ end }) => end <= span.start)?.text ?? '',
+      )
+    tables.push({ names, ...span, hasAlias, isString: text[span.start] === "'", demand })
+  }
+  const files = allNodes(root)
+    .flatMap((node) =>
+      /^(read_|parquet_|sniff_csv|glob)/.test(node.function?.function_name ?? '')
+        ? (node.function?.children?.slice(0, 1) ?? [])
+        : [],
+    )
+    .flatMap((node) => (node.function_name === 'list_value' ? (node.children ?? []) : [node]))
+    .flatMap((node) =>
+      typeof node.value?.value === 'string' ? [{ ...spanOf(node, 1), text: node.value.value }] : [],
+    )
+  return { tables, files }
+}
+
+async function serialize(text: string, { session, signal }: Parser): Promise<Serialized> {
+  const rows = await session.texts(`SELECT json_serialize_sql(${quoteText(text)})`, signal)
+  // A node without a place has the location 2^64 - 1, which JavaScript would round.
+  const json = (rows[0]?.[0] ?? '{}').replace(/"query_location":\d{20}/g, '"query_location":0')
+  return JSON.parse(json) as Serialized // the version of DuckDB is fixed, and tests cover each property
+}
+
+/** Converts the operand `v`. The result is NULL if DuckDB would compare in another way than `planScan`. */
+const OPERANDS: Readonly<Record<string, string>> = {
+  _key: "CASE WHEN typeof(v) = 'VARCHAR' THEN v END",
+  _partition: 'CASE WHEN v::DOUBLE = v::BIGINT THEN v::BIGINT END',
+  _offset: 'CASE WHEN v::DOUBLE = v::BIGINT THEN v::BIGINT END',
+  _timestamp: 'epoch_ms(v::TIMESTAMP)',
+}
+
+/** Calculates operands such as `now() - INTERVAL 1 HOUR`. Returns no condition if this fails. */
+async function evaluate(condition: Condition<SyntaxNode>, parser: Parser): Promise<Condition<string>[]> {
+  const { session, signal } = parser
+  const template = (await serialize('SELECT 1', parser)).statements?.[0]?.node
+  const values: string[] = []
+  try {
+    for (const operand of condition.values) {
+      const tree = JSON.stringify({
+        error: false,
+        statements: [{ node: { ...template, select_list: [operand] } }],
+      })
+      const [select] = await session.texts(`SELECT json_deserialize_sql(${quoteText(tree)})`, signal)
+      const [row] = await session.texts(
+        `SELECT ${OPERANDS[condition.column] ?? 'NULL'} AS r FROM (${select?.[0]}) t(v) WHERE r IS NOT NULL`,
+        signal,
+      )
+      if (row === undefined) return []
+      values.push(...row)
+    }
+  } catch {
+    return [] // The statement itself reports an invalid operand, with its place.
+  }
+  return [{ ...condition, values }]
+}

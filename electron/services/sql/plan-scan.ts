@@ -1,0 +1,120 @@
+/** Decides which offsets of a topic a statement needs. DuckDB applies all conditions again, so a plan can have too many. */
+import { type KafkaClient, type OffsetRange, planRanges, type RangeStart } from '#broker'
+import { AppError } from '#contract/errors'
+import { type KeySample, locateKey } from '../key-partition.ts'
+import type { Demand } from './parse-statement.ts'
+import { countOffsets, MAX_FAILING_MS, readRanges } from './read-ranges.ts'
+import type { Condition } from './syntax-tree.ts'
+
+/** Number of keys from each end of each partition that must match a partitioner. */
+const KEY_SAMPLES = 20
+/** In a topic with fewer records, a search for a key reads all partitions. */
+const MIN_RECORDS_FOR_PARTITIONER = 10_000
+
+export interface TopicAccess {
+  readonly client: KafkaClient
+  readonly topic: string
+  readonly signal: AbortSignal
+}
+
+export interface ScanPlan {
+  /** All offsets of the topic, by partition. */
+  readonly log: readonly OffsetRange[]
+  readonly ranges: readonly OffsetRange[]
+  readonly keys: readonly string[] | null
+  readonly notes: readonly string[]
+}
+
+/** @throws AppError not-found; broker-error if a partition is not available. */
+export async function planScan(
+  access: TopicAccess,
+  { conditions }: Pick<Demand, 'conditions'>,
+): Promise<ScanPlan> {
+  const on = (column: string) => conditions.filter((condition) => condition.column === column)
+  const log = await offsetsFrom(access, { type: 'earliest' })
+  // Producers set timestamps, so an old timestamp can follow a new one. Only the lower bound excludes offsets.
+  const timestampMs = boundsOf(on('_timestamp')).from - 1
+  const offsets = boundsOf(on('_offset'))
+  const partitions = boundsOf(on('_partition'))
+  const ranges = (timestampMs > 0 ? await offsetsFrom(access, { type: 'timestamp', timestampMs }) : log)
+    .filter(({ partition }) => partition >= partitions.from && partition < partitions.to)
+    .filter(({ partition }) =>
+      on('_partition').every(
+        ({ operator, values }) => operator !== 'in' || values.includes(String(partition)),
+      ),
+    )
+    .map(({ partition, from, to }) => ({
+      partition,
+      from: Math.max(from, offsets.from),
+      to: Math.min(to, offsets.to),
+    }))
+  const keys = on('_key').find(({ operator }) => operator === 'in')?.values ?? null
+  const plan = { log, ranges, keys, notes: [] }
+  if (keys === null || ranges.length < 2 || countOffsets(ranges) < MIN_RECORDS_FOR_PARTITIONER) return plan
+  const samples = await sampleKeys(access, log)
+  const places = keys.map((key) => locateKey({ key, partitioner: null, samples }, log.length))
+  const partitioner = places[0]?.partitioner ?? null
+  if (partitioner === null) return plan
+  return {
+    ...plan,
+    ranges: ranges.filter(({ partition }) => places.some((place) => place.partition === partition)),
+    notes: [
+      `Only the partition of each key was read, because the oldest and newest keys of ${access.topic} match the partitioner ${partitioner}. Use _key LIKE to read all partitions.`,
+    ],
+  }
+}
+
+function boundsOf(conditions: readonly Condition<string>[]): { readonly from: number; readonly to: number } {
+  let from = 0
+  let to = Number.POSITIVE_INFINITY
+  for (const { operator, values } of conditions) {
+    const numbers = values.map(Number)
+    if (!operator.startsWith('<')) from = Math.max(from, Math.min(...numbers) + Number(operator === '>'))
+    if (!operator.startsWith('>')) to = Math.min(to, Math.max(...numbers) + Number(operator !== '<'))
+  }
+  return { from, to }
+}
+
+async function offsetsFrom(
+  { client, topic, signal }: TopicAccess,
+  start: RangeStart,
+): Promise<readonly OffsetRange[]> {
+  const options = { signal, timeoutMs: MAX_FAILING_MS }
+  const found = (await client.metadata({ topics: [topic], fresh: true, ...options })).topics.get(topic)
+  if (found?.error !== null)
+    throw found?.error ?? new AppError('not-found', `The topic ${topic} does not exist.`)
+  const { ranges, unreadable } = await planRanges(
+    client,
+    { topic, partitions: found.partitions, start, end: { type: 'latest' }, isolation: 'readCommitted' },
+    options,
+  )
+  const [failed] = unreadable
+  if (failed === undefined) return ranges
+  throw new AppError(
+    'broker-error',
+    `Partition ${failed.partition} of ${topic} cannot be read, so the result would be incomplete. ${failed.reason}`,
+    { isRetriable: true },
+  )
+}
+
+/** Returns no samples if a key is not text or is in two partitions, for example after partitions were added. */
+async function sampleKeys(access: TopicAccess, log: readonly OffsetRange[]): Promise<KeySample[]> {
+  const partitionByKey = new Map<string, number>()
+  let isUsable = true
+  const oldest = log.map((range) => ({ ...range, to: Math.min(range.to, range.from + KEY_SAMPLES) }))
+  const newest = log.map((range) => ({ ...range, from: Math.max(range.from, range.to - KEY_SAMPLES) }))
+  for (const ranges of [oldest, newest]) {
+    await readRanges({
+      ...access,
+      ranges,
+      visit: (record, partition) => {
+        const key = record.key()?.toString()
+        if (key === undefined) return null
+        isUsable &&= !/\p{Cc}/u.test(key) && (partitionByKey.get(key) ?? partition) === partition
+        partitionByKey.set(key, partition)
+        return null
+      },
+    })
+  }
+  return isUsable ? [...partitionByKey].map(([key, partition]) => ({ key, partition })) : []
+}

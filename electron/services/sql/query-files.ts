@@ -1,0 +1,42 @@
+/** Saved queries and data files. They are ordinary files, so other tools can change them. */
+import fs from 'node:fs/promises'
+import path from 'node:path'
+import { inParallel } from '../in-parallel.ts'
+
+const MAX_FILES = 1_000
+const MAX_QUERY_BYTES = 400_000
+const PARALLEL_READS = 8
+
+/** Returns sorted relative paths with slashes. Creates the folder, so that the user can find it. */
+export async function listFiles(folder: string, pattern: RegExp): Promise<string[]> {
+  await fs.mkdir(folder, { recursive: true, mode: 0o700 })
+  const names = await fs.readdir(folder, { recursive: true })
+  return names
+    .filter((name) => pattern.test(name))
+    .map((name) => name.replaceAll(path.sep, '/'))
+    .sort()
+    .slice(0, MAX_FILES)
+}
+
+export async function readQueries(folder: string): Promise<{ name: string; text: string }[]> {
+  const queries = await inParallel(await listFiles(folder, /\.sql$/), PARALLEL_READS, async (name) => {
+    const file = path.join(folder, name)
+    const stats = await fs.stat(file).catch(() => null) // the file was deleted, or it is a broken link
+    return stats?.isFile() && stats.size <= MAX_QUERY_BYTES
+      ? [{ name: name.replace(/\.sql$/, ''), text: await fs.readFile(file, 'utf8') }]
+      : []
+  })
+  return queries.flat()
+}
+
+/** Null deletes the query. */
+export async function writeQuery(
+  folder: string,
+  { name, text }: { readonly name: string; readonly text: string | null },
+): Promise<void> {
+  const file = path.join(folder, `${name}.sql`)
+  if (text === null) return fs.rm(file, { force: true })
+  await fs.mkdir(path.dirname(file), { recursive: true })
+  await fs.writeFile(`${file}.tmp`, text)
+  await fs.rename(`${file}.tmp`, file)
+}

@@ -1,0 +1,100 @@
+/** Reads ranges of offsets completely. A query must not run on a part of its records, so every failure ends the read. */
+import { setImmediate } from 'node:timers/promises'
+import { type KafkaClient, type OffsetRange, RecordReader, type RecordView, systemRuntime } from '#broker'
+import { ChangeNotifier } from '#broker/base/change-notifier'
+import { AppError } from '#contract/errors'
+import { toAppError } from '../cluster-access.ts'
+
+const FETCH_WAIT_MS = 100
+export const MAX_FAILING_MS = 10_000
+/** After this number of records, the thread handles other messages, such as a cancellation. */
+const SLICE_RECORDS = 2_000
+/** Limits the memory for fetched records. */
+const MAX_OPEN_PARTITIONS = 32
+
+export interface RangeRead {
+  readonly client: KafkaClient
+  readonly topic: string
+  readonly ranges: readonly OffsetRange[]
+  readonly maxRecords?: number | undefined
+  readonly signal: AbortSignal
+  /** If it returns a promise, it receives the same record again after the promise has resolved. */
+  readonly visit: (record: RecordView, partition: number) => Promise<unknown> | null
+}
+
+/** Reads committed records. @throws AppError not-found for a deleted topic, not-connected, broker-error. */
+export async function readRanges({
+  client,
+  topic,
+  ranges,
+  maxRecords = Number.POSITIVE_INFINITY,
+  signal: callSignal,
+  visit,
+}: RangeRead): Promise<void> {
+  const changes = new ChangeNotifier()
+  const failure = new AbortController()
+  const signal = AbortSignal.any([callSignal, failure.signal])
+  const reader = new RecordReader(client, {
+    runtime: systemRuntime,
+    isolation: 'readCommitted',
+    outOfRange: 'continue',
+    maxWaitMs: FETCH_WAIT_MS,
+    maxFailureMs: MAX_FAILING_MS,
+    fetchTimeoutMs: MAX_FAILING_MS,
+    onChange: () => changes.notify(),
+    onFailure: ({ partition }, { error, isPermanent }) => {
+      if (!isPermanent) return
+      failure.abort(
+        error.errorName.startsWith('UNKNOWN_TOPIC')
+          ? new AppError('not-found', `The topic ${topic} was deleted while the query read it.`)
+          : toAppError(error, `Reading partition ${partition} of ${topic}`),
+      )
+    },
+  })
+  const waiting = ranges.filter(({ from, to }) => to > from)
+  const open = new Set<ReturnType<RecordReader['open']>>()
+  let count = 0
+  try {
+    while (open.size + waiting.length > 0 && count < maxRecords) {
+      signal.throwIfAborted()
+      for (const { partition, from, to } of waiting.splice(0, MAX_OPEN_PARTITIONS - open.size))
+        open.add(reader.open({ topic, partition }, { offset: from, endOffset: to }))
+      reader.advance()
+      const next = [...open].find(({ isBuffered, isAtEnd }) => isBuffered || isAtEnd)
+      if (next === undefined) {
+        await changes.wait(systemRuntime.clock, MAX_FAILING_MS, signal)
+        continue
+      }
+      let loading: Promise<unknown> | null = null
+      next.read((record) => {
+        loading = visit(record, next.partition)
+        if (loading !== null) return 'again'
+        count += 1
+        return count < maxRecords && count % SLICE_RECORDS !== 0
+      })
+      if (next.isAtEnd) {
+        open.delete(next)
+        reader.remove(next)
+      }
+      await (loading ?? setImmediate())
+    }
+  } finally {
+    reader.close()
+  }
+}
+
+export function countOffsets(ranges: readonly OffsetRange[]): number {
+  return ranges.reduce((sum, { from, to }) => sum + Math.max(0, to - from), 0)
+}
+
+/** Returns the last `count` offsets. All partitions have the same share, except for partitions with fewer records. */
+export function newestOffsets(ranges: readonly OffsetRange[], count: number): OffsetRange[] {
+  let left = count
+  return ranges
+    .toSorted((a, b) => a.to - a.from - (b.to - b.from))
+    .map((range, index) => {
+      const share = Math.min(countOffsets([range]), Math.ceil(left / (ranges.length - index)))
+      left -= share
+      return { ...range, from: range.to - share }
+    })
+}

@@ -1,0 +1,121 @@
+/** Decodes records and converts them to lines of JSON for DuckDB. */
+import { isUtf8 } from 'node:buffer'
+import type { RecordView } from '#broker'
+import type { SchemaKey } from '#broker/serde/schema-frame'
+import type { SchemaDecoders } from '../schema-decoders.ts'
+import { decodeWithSchema, findSchemaPayload, type SchemaPayload } from '../schema-payload.ts'
+import { declareSchema } from './declare-schema.ts'
+import { JsonScanner } from './json-scanner.ts'
+import type { TopicContent } from './topic-content.ts'
+
+const BUFFER_BYTES = 1024 * 1024
+const NO_REGISTRY = { reason: 'The value is binary, and the connection has no schema registry.' }
+
+export interface LineOptions {
+  /** Receives the shape of the values. */
+  readonly content: TopicContent
+  readonly schemas: SchemaDecoders | null
+  /** Null accepts all keys. */
+  readonly keys: readonly string[] | null
+  readonly needsValues: boolean
+  /** The bytes are valid only during the call. */
+  readonly write: (bytes: Buffer) => void
+}
+
+export class RecordLines {
+  readonly #options: LineOptions
+  readonly #scanner = new JsonScanner()
+  readonly #declared = new Set<string>()
+  #buffer = Buffer.allocUnsafe(BUFFER_BYTES)
+  #length = 0
+
+  constructor(options: LineOptions) {
+    this.#options = options
+  }
+
+  /** No line is longer than this. */
+  get maxLineBytes(): number {
+    return this.#buffer.length
+  }
+
+  /** Adds a record. If it returns a promise, a schema is loading: add the record again afterwards. */
+  add(record: RecordView, partition: number): Promise<unknown> | null {
+    const { keys, needsValues } = this.#options
+    const keyPayload = findSchemaPayload(record, 'key')
+    const payload = needsValues ? findSchemaPayload(record, 'value') : null
+    const loading = this.#load(keyPayload?.key) ?? this.#load(payload?.key)
+    if (loading !== null) return loading
+    const key = this.#keyOf(record, keyPayload)
+    if (keys !== null && (key === null || !keys.includes(key))) return null
+    let head = `{"p":${partition},"o":${record.offset},"t":${record.timestampMs},"k":${JSON.stringify(key)}`
+    if (record.headerCount > 0)
+      head += `,"h":${JSON.stringify(Object.fromEntries(record.headers().map((header) => [header.key, textOf(header.value)])))}`
+    const value = needsValues ? this.#valueOf(record, payload) : null
+    const { content } = this.#options
+    if (value === null) this.#append(head, null)
+    else if ('reason' in value) {
+      content.undecodedCount += 1
+      content.firstFailure ??= `Partition ${partition}, offset ${record.offset}: ${value.reason}`
+      this.#append(head, null)
+    } else {
+      const object = this.#scanner.scan(value, content.shape)
+      if (object === null) content.textCount += 1
+      this.#append(
+        object === null ? `${head},"x":${JSON.stringify(value.toString())}` : `${head},"v":`,
+        object,
+      )
+    }
+    return null
+  }
+
+  flush(): void {
+    this.#options.write(this.#buffer.subarray(0, this.#length))
+    this.#length = 0
+  }
+
+  #load(key: SchemaKey | undefined): Promise<unknown> | null {
+    const { schemas } = this.#options
+    return key === undefined || schemas === null || schemas.find(key) !== undefined ? null : schemas.load(key)
+  }
+
+  #keyOf(record: RecordView, payload: SchemaPayload | null): string | null {
+    const decoded =
+      payload && decodeWithSchema(payload, this.#options.schemas?.find(payload.key) ?? NO_REGISTRY)
+    if (decoded === null || 'reason' in decoded) return textOf(record.key())
+    return decoded.text.startsWith('"') ? String(JSON.parse(decoded.text)) : decoded.text
+  }
+
+  #valueOf(record: RecordView, payload: SchemaPayload | null): Buffer | { readonly reason: string } | null {
+    if (payload === null) {
+      const bytes = record.value()
+      return bytes === null || isUtf8(bytes) ? bytes : { reason: 'The value is binary and has no schema id.' }
+    }
+    const decoder = this.#options.schemas?.find(payload.key) ?? NO_REGISTRY
+    if ('reason' in decoder) return decoder
+    const decoded = decodeWithSchema(payload, decoder)
+    if ('reason' in decoded) return decoded
+    const message = decoder.codec.messageOf?.(payload.bytes) ?? ''
+    const name = `${payload.key} ${message}`
+    if (!this.#declared.has(name)) declareSchema(this.#options.content.shape, decoder.schema, message)
+    this.#declared.add(name)
+    return Buffer.from(decoded.text)
+  }
+
+  #append(head: string, value: Buffer | null): void {
+    const maxBytes = 3 * head.length + (value?.length ?? 0) + 2
+    if (this.#length + maxBytes > this.#buffer.length) this.flush()
+    if (maxBytes > this.#buffer.length) this.#buffer = Buffer.allocUnsafe(maxBytes)
+    this.#length += this.#buffer.write(head, this.#length)
+    if (value !== null) {
+      this.#buffer.set(value, this.#length)
+      this.#length += value.length
+    }
+    this.#length = this.#buffer.writeUInt16BE(0x7d0a, this.#length) // `}` and a line break
+  }
+}
+
+/** Binary keys and headers become `0x…`, which SQL can cast to an integer. */
+function textOf(bytes: Buffer | null): string | null {
+  if (bytes === null) return null
+  return bytes[0] !== 0 && isUtf8(bytes) ? bytes.toString() : `0x${bytes.toString('hex')}`
+}

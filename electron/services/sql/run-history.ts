@@ -1,0 +1,80 @@
+/** The history of runs, and the files of their results. */
+import fs from 'node:fs'
+import path from 'node:path'
+import { z } from 'zod'
+import type { Logger } from '#broker/base/logger'
+import { AppError } from '#contract/errors'
+import { SqlRun } from '#contract/sql'
+import { JsonStore } from '../../store/json-store.ts'
+import type { StoredResult } from './engine-contract.ts'
+
+const MAX_RUNS = 200
+const MAX_PINNED = 50
+/** Limits for results that are not pinned. The newest result is always kept. */
+const MAX_RESULTS = 30
+const MAX_RESULTS_BYTES = 1024 ** 3
+
+export class RunHistory {
+  readonly #folder: string
+  readonly #store: JsonStore<SqlRun[]>
+
+  constructor(folder: string, logger: Logger) {
+    this.#folder = path.join(folder, 'results')
+    this.#store = new JsonStore({
+      file: path.join(folder, 'history.json'),
+      schema: z.array(SqlRun),
+      initial: [],
+      migrations: [],
+      logger,
+    })
+    // A crash during a run leaves its file.
+    for (const name of fs.existsSync(this.#folder) ? fs.readdirSync(this.#folder) : [])
+      if (!this.runs.some(({ id, hasRows }) => hasRows && name.startsWith(id)))
+        fs.rmSync(path.join(this.#folder, name), { recursive: true, force: true })
+  }
+
+  get runs(): SqlRun[] {
+    return this.#store.value
+  }
+
+  fileOf(runId: string): string {
+    return path.join(this.#folder, `${runId}.duckdb`)
+  }
+
+  /** @throws AppError not-found. */
+  resultOf(runId: string): StoredResult {
+    const result = this.runs.find(({ id, hasRows }) => id === runId && hasRows)?.result
+    if (!result)
+      throw new AppError(
+        'not-found',
+        'This result is no longer stored. Run the query again, and pin a result to keep it.',
+      )
+    return { resultFile: this.fileOf(runId), columns: result.columns, rowCount: result.rowCount }
+  }
+
+  add(added: SqlRun): void {
+    let count = 0
+    let sizeBytes = 0
+    const runs = [added, ...this.runs].map((run, index) => {
+      if (run.isPinned || !run.hasRows) return run
+      count += 1
+      sizeBytes += fs.statSync(this.fileOf(run.id), { throwIfNoEntry: false })?.size ?? 0
+      if (index < MAX_RUNS && (count === 1 || (count <= MAX_RESULTS && sizeBytes <= MAX_RESULTS_BYTES)))
+        return run
+      fs.rmSync(this.fileOf(run.id), { force: true })
+      return { ...run, hasRows: false }
+    })
+    this.#store.save(runs.filter((run, index) => run.isPinned || index < MAX_RUNS))
+  }
+
+  /** @throws AppError not-found, invalid-input. */
+  pin(runId: string, isPinned: boolean): void {
+    this.resultOf(runId)
+    if (isPinned && this.runs.filter((run) => run.isPinned).length >= MAX_PINNED)
+      throw new AppError(
+        'invalid-input',
+        `At most ${MAX_PINNED} results can be pinned. Unpin a result in the history.`,
+      )
+    this.#store.save(this.runs.map((run) => (run.id === runId ? { ...run, isPinned } : run)))
+  }
+}

@@ -1,0 +1,143 @@
+/** Runs one statement in its own DuckDB instance. The file of this instance stores the result. */
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { systemRuntime } from '#broker'
+import { AppError } from '#contract/errors'
+import type { SqlResult } from '#contract/sql'
+import { quoteName, quoteText } from '#contract/sql-text'
+import { DuckDbSession, restrictTo } from './duckdb-session.ts'
+import { editText } from './edited-text.ts'
+import type { RowSource, RunCall, TopicSource } from './engine-contract.ts'
+import { type LoadedTable, loadTopic, type TopicLoad, type TopicReader } from './load-topic.ts'
+import { bindParameters } from './parse-statement.ts'
+import { OVER_LIMIT, statementError } from './sql-errors.ts'
+
+/** Each thread needs its own buffers within the memory limit. */
+const MAX_THREADS = 4
+const SIZE_CHECK_INTERVAL_MS = 250
+
+export interface RunParts extends Pick<TopicLoad, 'snapshots' | 'signal' | 'report'> {
+  readonly readerFor: (source: TopicSource) => TopicReader
+  /** Receives the time for reading the topics. */
+  readonly onLoaded: (recordCount: number, elapsedMs: number) => void
+}
+
+export async function runStatement(call: RunCall, parts: RunParts): Promise<SqlResult> {
+  const { limits } = call
+  const { clock } = systemRuntime
+  const workFolder = path.join(call.folder, 'work')
+  for (const folder of [call.folder, workFolder, path.dirname(call.resultFile)])
+    fs.mkdirSync(folder, { recursive: true, mode: 0o700 })
+  const session = await DuckDbSession.open({
+    file: call.resultFile,
+    settings: {
+      threads: String(Math.min(MAX_THREADS, os.availableParallelism())),
+      memory_limit: `${limits.memoryBytes}B`,
+      temp_directory: path.join(workFolder, 'spill'),
+    },
+  })
+  let result: SqlResult | undefined
+  try {
+    await session.texts(`SET max_temp_directory_size = '${limits.diskBytes}B'`, parts.signal)
+    const startMs = clock.monotonicMs()
+    const totals = { readRecords: 0, readBytes: 0 }
+    const shared = {
+      ...parts,
+      scope: call.scope,
+      session,
+      workFolder,
+      totals,
+      maxDiskBytes: limits.diskBytes,
+    }
+    const tables = new Map<string, LoadedTable>()
+    for (const [view, source] of Object.entries(call.sources))
+      tables.set(
+        view,
+        'rows' in source
+          ? loadRows(source, path.join(workFolder, view))
+          : await loadTopic({ ...shared, ...parts.readerFor(source) }),
+      )
+    parts.onLoaded(totals.readRecords, clock.monotonicMs() - startMs)
+    parts.report({ step: 'Running the query', doneRecords: 0, totalRecords: 0 })
+    const times = [...tables.values()].flatMap(({ snapshotAtMs }) => snapshotAtMs ?? [])
+    result = {
+      ...(await execute(call, tables, shared)),
+      ...totals,
+      snapshotAtMs: times.length === 0 ? null : Math.min(...times),
+      notes: [...tables.values()].flatMap(({ notes }) => notes),
+    }
+    return result
+  } finally {
+    session.close()
+    const unused = result === undefined ? [call.resultFile, `${call.resultFile}.wal`] : []
+    for (const file of [workFolder, ...unused]) fs.rmSync(file, { recursive: true, force: true })
+    parts.snapshots.shrinkTo(limits.snapshotBytes)
+  }
+}
+
+function loadRows({ columns, rows, notes }: RowSource, file: string): LoadedTable {
+  const types = Object.entries(columns)
+  const lines = rows.map(
+    (row) => `${JSON.stringify(Object.fromEntries(types.map(([name], index) => [name, row[index]])))}\n`,
+  )
+  fs.writeFileSync(file, lines.join(''))
+  const struct = types.map(([name, type]) => `${quoteName(name)}: ${quoteText(type)}`).join(', ')
+  return {
+    select: `FROM read_json(${quoteText(file)}, format = 'newline_delimited', columns = {${struct}})`,
+    files: [file],
+    columnNames: Object.keys(columns),
+    notes,
+  }
+}
+
+async function execute(
+  call: RunCall,
+  tables: ReadonlyMap<string, LoadedTable>,
+  { session, signal }: Pick<TopicLoad, 'session' | 'signal'>,
+): Promise<Pick<SqlResult, 'columns' | 'rowCount' | 'isTruncated'>> {
+  const { resultRows, timeoutMs, diskBytes } = call.limits
+  const { clock } = systemRuntime
+  const inner = editText(bindParameters(call.statement), call.edits)
+  const end = inner.text.length
+  const statement = editText(inner, [
+    { start: 0, end: 0, text: 'CREATE TABLE result AS FROM (' },
+    { start: end, end, text: `\n) LIMIT ${resultRows + 1}` },
+  ])
+  const limit = new AbortController()
+  const timers = [
+    clock.after(timeoutMs, () =>
+      limit.abort(
+        new AppError(
+          'timeout',
+          `The query was stopped at its time limit of ${timeoutMs / 1_000} s. Check that each join has a condition.`,
+        ),
+      ),
+    ),
+    clock.every(SIZE_CHECK_INTERVAL_MS, () => {
+      if ((fs.statSync(call.resultFile, { throwIfNoEntry: false })?.size ?? 0) > diskBytes)
+        limit.abort(new AppError('invalid-input', OVER_LIMIT))
+    }),
+  ]
+  try {
+    return await session.use(AbortSignal.any([signal, limit.signal]), async (connection) => {
+      for (const [view, { select }] of tables) await connection.run(`CREATE TEMP VIEW ${view} AS ${select}`)
+      const folders = [...tables.values()].flatMap(({ files }) => files.map((file) => path.dirname(file)))
+      await connection.run(
+        `SET errors_as_json = true; ${restrictTo([call.filesFolder, ...new Set(folders)])}`,
+      )
+      const count = Number((await connection.runAndReadAll(statement.text)).getRows()[0]?.[0])
+      const columns = (await connection.runAndReadAll('DESCRIBE result'))
+        .getRows()
+        .map(([name, type]) => ({ name: String(name), type: String(type) }))
+      return { columns, rowCount: Math.min(count, resultRows), isTruncated: count > resultRows }
+    })
+  } catch (error) {
+    throw statementError(error, statement, {
+      ...call,
+      columnNames: [...tables.values()].flatMap((table) => table.columnNames),
+    })
+  } finally {
+    for (const cancel of timers) cancel()
+  }
+}

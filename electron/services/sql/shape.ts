@@ -1,0 +1,129 @@
+/** The shape of a field: the kinds of values that it has in a topic. The shape determines the type of its column. */
+import { quoteName } from '#contract/sql-text'
+
+/** Bits of `Shape.kinds`. */
+export const Kind = {
+  boolean: 1,
+  integer: 2,
+  /** An integer outside of int64. */
+  hugeInteger: 4,
+  fraction: 8,
+  /** A number that DOUBLE would round, or a decimal of a schema. */
+  exact: 16,
+  text: 32,
+  date: 64,
+  timestamp: 128,
+  nanoseconds: 256,
+  zoned: 512,
+  list: 1_024,
+  object: 2_048,
+} as const
+
+const NUMBERS = Kind.integer | Kind.hugeInteger | Kind.fraction | Kind.exact
+const TEXTS = Kind.text | Kind.date | Kind.timestamp | Kind.nanoseconds | Kind.zoned
+const FAMILIES = Object.entries({
+  booleans: Kind.boolean,
+  numbers: NUMBERS,
+  text: TEXTS,
+  lists: Kind.list,
+  objects: Kind.object,
+})
+
+/** Maximum number of fields of an object. */
+const MAX_FIELDS = 500
+/** Values below this depth stay JSON. */
+export const MAX_TYPED_DEPTH = 12
+const MAX_DECIMAL_DIGITS = 38
+/** DuckDB calculates much faster with decimals of up to this number of digits. */
+const SHORT_DECIMAL_DIGITS = 18
+
+/** The scanner changes shapes in place, because it visits every value of a topic. Snapshots store them as JSON. */
+export interface Shape {
+  readonly name: string
+  kinds: number
+  /** Maximum number of digits before and after the decimal point. */
+  digits: number
+  scale: number
+  /** Set by a schema: strings contain numbers, or the object is a map. */
+  hint: 'number' | 'map' | null
+  readonly fields: Shape[]
+  /** The items of a list, or the values of a map. */
+  items: Shape | null
+  /** True if the object has a field that a STRUCT cannot have. */
+  hasOtherFields: boolean
+}
+
+export function emptyShape(name = ''): Shape {
+  return { name, kinds: 0, digits: 0, scale: 0, hint: null, fields: [], items: null, hasOtherFields: false }
+}
+
+export function itemsOf(shape: Shape): Shape {
+  shape.items ??= emptyShape()
+  return shape.items
+}
+
+/** Finds or adds a field. Returns null if a STRUCT cannot have it: names in SQL are not empty and ignore case. */
+export function fieldOf(shape: Shape, name: string): Shape | null {
+  const { fields } = shape
+  const found = fields.find((field) => field.name === name)
+  if (found !== undefined) return found
+  if (
+    fields.length >= MAX_FIELDS ||
+    name === '' ||
+    name.includes('\0') ||
+    fields.some((field) => field.name.toLowerCase() === name.toLowerCase())
+  ) {
+    shape.hasOtherFields = true
+    return null
+  }
+  const added = emptyShape(name)
+  fields.push(added)
+  return added
+}
+
+/** Returns the type of a column. For `reading`, decimals and times are text, because DuckDB's JSON reader rounds them. */
+export function typeOf(shape: Shape, use: 'column' | 'reading' = 'column'): string {
+  if (familiesOf(shape).length !== 1) return 'VARCHAR'
+  const itemType = () => (shape.items === null ? 'JSON' : typeOf(shape.items, use))
+  if (shape.kinds === Kind.list) return `${itemType()}[]`
+  if (shape.kinds === Kind.object) {
+    if (shape.hint === 'map') return shape.fields.length === 0 ? `MAP(VARCHAR, ${itemType()})` : 'JSON'
+    return shape.hasOtherFields || shape.fields.length === 0 ? 'JSON' : structOf(shape, use)
+  }
+  const type = shape.kinds & NUMBERS ? numberType(shape) : otherType(shape)
+  return use === 'reading' && /^(DECIMAL|DATE|TIMESTAMP)/.test(type) ? 'VARCHAR' : type
+}
+
+export function structOf({ fields }: Shape, use: 'column' | 'reading'): string {
+  return `STRUCT(${fields.map((field) => `${quoteName(field.name)} ${typeOf(field, use)}`).join(', ')})`
+}
+
+/** Describes each field that has values of several types. */
+export function conflictsOf(shape: Shape, path: string): string[] {
+  const families = familiesOf(shape)
+  if (families.length > 1) return [`${path} contains ${families.join(' and ')}, so its type is text.`]
+  return [
+    ...shape.fields.flatMap((field) => conflictsOf(field, `${path}.${field.name}`)),
+    ...(shape.items === null ? [] : conflictsOf(shape.items, `${path}[]`)),
+  ]
+}
+
+function familiesOf({ kinds }: Shape): string[] {
+  return FAMILIES.filter(([, bits]) => kinds & bits).map(([name]) => name)
+}
+
+function numberType({ kinds, digits, scale }: Shape): string {
+  if (!(kinds & (Kind.fraction | Kind.hugeInteger))) return 'BIGINT'
+  if (kinds & Kind.fraction && !(kinds & Kind.exact)) return 'DOUBLE'
+  if (digits + scale > MAX_DECIMAL_DIGITS) return 'VARCHAR'
+  return `DECIMAL(${digits + scale > SHORT_DECIMAL_DIGITS ? MAX_DECIMAL_DIGITS : SHORT_DECIMAL_DIGITS},${scale})`
+}
+
+function otherType({ kinds }: Shape): string {
+  if (kinds === Kind.boolean) return 'BOOLEAN'
+  if (kinds === Kind.date) return 'DATE'
+  if (kinds & Kind.text) return 'VARCHAR'
+  // TIMESTAMP_NS has no offsets and a short range of years. `zoned` marks both.
+  if (kinds & Kind.nanoseconds) return kinds & (Kind.zoned | Kind.date) ? 'VARCHAR' : 'TIMESTAMP_NS'
+  return kinds & Kind.zoned ? 'TIMESTAMPTZ' : 'TIMESTAMP'
+}

@@ -1,0 +1,177 @@
+/**
+ * The SQL engine, which runs in its own thread. Statements run one after the other, so that the limits apply to the
+ * whole app and no statement deletes a snapshot that another one reads.
+ */
+import path from 'node:path'
+import { setTimeout } from 'node:timers/promises'
+import { systemRuntime } from '#broker'
+import type { Implements } from '#contract/define'
+import { AppError } from '#contract/errors'
+import type { SqlProgress, SqlResult, TopicScan } from '#contract/sql'
+import { ClientCache } from '../client-cache.ts'
+import { createSchemaCache } from '../schema-decoders.ts'
+import { DuckDbSession, restrictTo } from './duckdb-session.ts'
+import type { engineContract, RunCall, TopicSource } from './engine-contract.ts'
+import { chooseRead, newerOffsets, sampleContent, type TopicReader } from './load-topic.ts'
+import { bindParameters, parseStatement } from './parse-statement.ts'
+import { planScan } from './plan-scan.ts'
+import { countOffsets } from './read-ranges.ts'
+import { runStatement } from './run-statement.ts'
+import { SnapshotStore } from './snapshot-store.ts'
+import { withSqlErrors } from './sql-errors.ts'
+import { exportResult, readRows } from './stored-result.ts'
+import { columnsOf } from './topic-content.ts'
+
+const PROGRESS_INTERVAL_MS = 100
+const MAX_WAITING_RUNS = 32
+/** The speed of a smaller read is too inexact for an estimate. */
+const MIN_MEASURED_RECORDS = 10_000
+const FUNCTIONS = `SELECT function_name, function_name || '(' || array_to_string(first(parameters), ', ') || ')', coalesce(any_value(description), '')
+  FROM duckdb_functions() WHERE function_name SIMILAR TO '[a-z]\\w*' AND function_type <> 'pragma'
+  AND function_name NOT SIMILAR TO '(icu|duckdb|pg|pragma)_.*' GROUP BY 1 ORDER BY 1`
+
+export class SqlEngine {
+  readonly #clients = new ClientCache('loupe-sql')
+  readonly #schemasFor = createSchemaCache(systemRuntime.clock)
+  readonly #closing = new AbortController()
+  /** The running calls. Ending the thread during a call of DuckDB would crash the process. */
+  readonly #calls = new Set<Promise<unknown>>()
+  #parser: Promise<DuckDbSession> | null = null
+  #queue: Promise<unknown> = Promise.resolve()
+  #waitingCount = 0
+  #msPerRecord: number | null = null
+
+  readonly service: Implements<typeof engineContract>['engine'] = {
+    parse: this.#method('Parsing the query', async (statement, signal) =>
+      parseStatement(bindParameters(statement), { session: await this.#openParser(), signal }),
+    ),
+    explain: this.#method('Reading the offsets', ({ folder, source }, signal) =>
+      this.#explain(this.#readerFor(source, signal), folder),
+    ),
+    run: (call, context) => this.#run(call, context),
+    rows: this.#method('Reading the result', readRows),
+    export: this.#method('The export', exportResult),
+    columns: this.#method('Reading the columns', async (source, signal) => {
+      const reader = this.#readerFor(source, signal)
+      const content = await sampleContent(reader, (await planScan(reader, source.demand)).log)
+      return columnsOf(content).map(({ name, type }) => ({ name, type }))
+    }),
+    functions: this.#method('Listing the functions', async (_, signal) => {
+      const rows = await (await this.#openParser()).texts(FUNCTIONS, signal)
+      return rows.map(([name = '', signature = '', description = '']) => ({ name, signature, description }))
+    }),
+    deleteSnapshots: this.#method('Deleting the snapshots', ({ folder }) =>
+      this.#enqueue(async () => {
+        snapshotsIn(folder).shrinkTo(0)
+        return null
+      }),
+    ),
+  }
+
+  async close(): Promise<void> {
+    this.#closing.abort()
+    await Promise.allSettled(this.#calls)
+    const parser = await this.#parser?.catch(() => null)
+    parser?.close()
+    await this.#clients.close()
+  }
+
+  #method<Input, Output>(activity: string, task: (input: Input, signal: AbortSignal) => Promise<Output>) {
+    return (input: Input, { signal }: { readonly signal: AbortSignal }): Promise<Output> => {
+      const call = withSqlErrors(activity, () => task(input, AbortSignal.any([signal, this.#closing.signal])))
+      this.#calls.add(call)
+      return call.finally(() => this.#calls.delete(call))
+    }
+  }
+
+  #enqueue<T>(task: () => Promise<T>): Promise<T> {
+    if (this.#waitingCount >= MAX_WAITING_RUNS)
+      throw new AppError('invalid-input', 'Too many queries are waiting. Stop the running query.')
+    this.#waitingCount += 1
+    const result = this.#queue.then(task).finally(() => {
+      this.#waitingCount -= 1
+    })
+    this.#queue = Promise.allSettled([result])
+    return result
+  }
+
+  async *#run(
+    call: RunCall,
+    context: { readonly signal: AbortSignal },
+  ): AsyncGenerator<SqlProgress | SqlResult> {
+    let progress: SqlProgress = { step: 'Waiting for another query', doneRecords: 0, totalRecords: 0 }
+    const start = (signal: AbortSignal) => {
+      signal.throwIfAborted()
+      progress = { ...progress, step: 'Reading the offsets' }
+      return runStatement(call, {
+        signal,
+        snapshots: snapshotsIn(call.folder),
+        readerFor: (source) => this.#readerFor(source, signal),
+        report: (next) => {
+          progress = next
+        },
+        onLoaded: (recordCount, elapsedMs) => {
+          if (recordCount >= MIN_MEASURED_RECORDS) this.#msPerRecord = elapsedMs / recordCount
+        },
+      })
+    }
+    const running = this.#method('The query', (_: null, signal) => this.#enqueue(() => start(signal)))(
+      null,
+      context,
+    )
+    for (;;) {
+      const result = await Promise.race([running, setTimeout(PROGRESS_INTERVAL_MS, null)])
+      yield result ?? progress
+      if (result !== null) return
+    }
+  }
+
+  async #explain(reader: TopicReader, folder: string): Promise<TopicScan> {
+    const { source, topic } = reader
+    const plan = await planScan(reader, source.demand)
+    const snapshot = snapshotsIn(folder).find(source.key)
+    const { recordCount } = chooseRead(source, plan, snapshot)
+    const totalCount = countOffsets(plan.log)
+    return {
+      topic,
+      partitionCount: plan.ranges.length,
+      recordCount,
+      skippedCount: Math.max(0, totalCount - chooseRead(source, plan, null).recordCount),
+      sizeBytes:
+        source.sizeBytes === null
+          ? null
+          : Math.round((source.sizeBytes * recordCount) / Math.max(1, totalCount)),
+      durationMs: this.#msPerRecord === null ? null : recordCount * this.#msPerRecord,
+      snapshot: snapshot && {
+        takenAtMs: snapshot.takenAtMs,
+        newerCount: countOffsets(newerOffsets(plan.log, snapshot)),
+      },
+    }
+  }
+
+  #readerFor(source: TopicSource, signal: AbortSignal): TopicReader {
+    return {
+      source,
+      signal,
+      topic: source.topic,
+      client: this.#clients.clientFor(source.address),
+      schemas: this.#schemasFor(source.address),
+    }
+  }
+
+  /** The parser also calculates operands of the user, so it has no access to files. */
+  #openParser(): Promise<DuckDbSession> {
+    this.#parser ??= DuckDbSession.open({
+      file: ':memory:',
+      settings: { threads: '1', memory_limit: '128MiB', temp_directory: '' },
+    }).then(async (session) => {
+      await session.texts(restrictTo([]), this.#closing.signal)
+      return session
+    })
+    return this.#parser
+  }
+}
+
+function snapshotsIn(folder: string): SnapshotStore {
+  return new SnapshotStore(path.join(folder, 'snapshots'))
+}

@@ -1,0 +1,260 @@
+/**
+ * Implements the area `sql` of the contract. This thread resolves names and reads the state of clusters. The thread
+ * `sql-engine` reads records and runs DuckDB.
+ */
+import { randomUUID } from 'node:crypto'
+import path from 'node:path'
+import type { Clock } from '#broker/base/clock'
+import { describeError, type Logger } from '#broker/base/logger'
+import type { AppServices } from '#contract'
+import type { CallContext } from '#contract/define'
+import {
+  MAX_RESULT_ROWS,
+  type SqlProgress,
+  type SqlResult,
+  type SqlRun,
+  type SqlScope,
+  type SqlStatement,
+  type TopicScan,
+} from '#contract/sql'
+import type { ClusterAccess } from '../cluster-access.ts'
+import type { JobRunner } from '../job-runner.ts'
+import { ServiceThread } from '../service-thread.ts'
+import {
+  type EngineSettings,
+  engineContract,
+  type RowSource,
+  type SqlLimits,
+  type TopicSource,
+} from './engine-contract.ts'
+import { KAFKA_TABLES } from './kafka-tables.ts'
+import { bindParameters } from './parse-statement.ts'
+import { produceResult } from './produce-result.ts'
+import { listFiles, readQueries, writeQuery } from './query-files.ts'
+import { DATA_FILE, resolveTables, type TopicTable } from './resolve-tables.ts'
+import { RunHistory } from './run-history.ts'
+import { withSqlErrors } from './sql-errors.ts'
+
+const GIB = 1024 ** 3
+const LIMITS: SqlLimits = {
+  memoryBytes: GIB,
+  diskBytes: 16 * GIB,
+  snapshotBytes: 4 * GIB,
+  resultRows: MAX_RESULT_ROWS,
+  timeoutMs: 120_000,
+}
+
+/** Replaces defaults. */
+export interface SqlOptions {
+  readonly filesFolder?: string
+  readonly limits?: Partial<SqlLimits>
+}
+
+export interface SqlParts extends SqlOptions {
+  readonly dataDirectory: string
+  readonly access: ClusterAccess
+  /** Returns the other services. The tables `kafka.*` use them. */
+  readonly services: () => Omit<AppServices, 'sql'>
+  readonly jobs: Pick<JobRunner, 'start'>
+  readonly clock: Clock
+  readonly logger: Logger
+}
+
+export class SqlService {
+  readonly #parts: SqlParts
+  readonly #settings: EngineSettings
+  readonly #thread: ServiceThread<typeof engineContract>
+  readonly #history: RunHistory
+
+  constructor(parts: SqlParts) {
+    const folder = path.join(parts.dataDirectory, 'sql')
+    this.#parts = parts
+    this.#settings = {
+      folder,
+      filesFolder: parts.filesFolder ?? path.join(folder, 'files'),
+      limits: { ...LIMITS, ...parts.limits },
+    }
+    this.#thread = new ServiceThread({ entry: 'sql-engine', contract: engineContract, logger: parts.logger })
+    this.#history = new RunHistory(folder, parts.logger)
+  }
+
+  get service(): AppServices['sql'] {
+    const { folder, filesFolder } = this.#settings
+    const queries = path.join(folder, 'queries')
+    return {
+      explain: (statement, context) => this.#explain(statement, context),
+      run: ({ scope, ...statement }, context) => this.#run(statement, scope, context),
+      rows: async ({ runId, offset }, context) =>
+        (await this.#engine()).rows({ ...this.#history.resultOf(runId), offset }, context),
+      export: async ({ runId, format, file }, context) => {
+        const filePath = path.resolve(filesFolder, file)
+        await (await this.#engine()).export({ ...this.#history.resultOf(runId), format, filePath }, context)
+        return { filePath }
+      },
+      produce: (input, context) => this.#produce(input, context),
+      columns: async (input, context) =>
+        (await this.#engine()).columns(
+          this.#sourceOf({ ...input, topicId: null, demand: { conditions: [], needsValues: true } }),
+          context,
+        ),
+      catalog: async () => ({
+        kafkaTables: KAFKA_TABLES.map(({ name, description, columns }) => ({
+          name,
+          description,
+          columns: Object.entries(columns).map(([column, type]) => ({ name: column, type })),
+        })),
+        filesFolder,
+        files: await listFiles(filesFolder, DATA_FILE),
+      }),
+      functions: async (_, context) => (await this.#engine()).functions(null, context),
+      history: async () => this.#history.runs,
+      pin: async ({ runId, isPinned }) => {
+        this.#history.pin(runId, isPinned)
+        return {}
+      },
+      saved: () => readQueries(queries),
+      save: (query) => withSqlErrors('Saving the query', () => writeQuery(queries, query)).then(() => ({})),
+      deleteSnapshots: async (_, context) =>
+        (await this.#engine()).deleteSnapshots({ folder }, context).then(() => ({})),
+    }
+  }
+
+  dispose(): Promise<void> {
+    return this.#thread.dispose()
+  }
+
+  async #engine() {
+    return (await this.#thread.client()).engine
+  }
+
+  async #resolve(statement: SqlStatement, { signal }: CallContext) {
+    const parsed = await (await this.#engine()).parse(statement, { signal })
+    return resolveTables(parsed, {
+      signal,
+      services: this.#parts.services(),
+      connectionId: statement.connectionId,
+      statement: bindParameters(statement),
+      filesFolder: this.#settings.filesFolder,
+    })
+  }
+
+  #sourceOf({ connectionId, topic, topicId, demand }: TopicTable): TopicSource {
+    const address = this.#parts.access.address(connectionId)
+    return {
+      key: JSON.stringify([connectionId, topic, topicId]),
+      address,
+      topic,
+      demand,
+      mayBeCompacted: true,
+      sizeBytes: null,
+    }
+  }
+
+  async #sourceWithStats(table: TopicTable, context: CallContext): Promise<TopicSource> {
+    const [stats] = await this.#parts
+      .services()
+      .topics.stats({ connectionId: table.connectionId, names: [table.topic] }, context)
+    // Without topic ids, a topic that was created again looks like the old topic. It is always read again, too.
+    return {
+      ...this.#sourceOf(table),
+      mayBeCompacted: stats?.cleanupPolicy !== 'delete' || table.topicId === null,
+      sizeBytes: stats?.sizeBytes ?? null,
+    }
+  }
+
+  async #explain(statement: SqlStatement, context: CallContext): Promise<TopicScan[]> {
+    const scans: TopicScan[] = []
+    for (const table of (await this.#resolve(statement, context)).tables.values()) {
+      if ('state' in table) continue
+      const source = await this.#sourceWithStats(table, context)
+      scans.push(await (await this.#engine()).explain({ folder: this.#settings.folder, source }, context))
+    }
+    return scans
+  }
+
+  async *#run(
+    statement: SqlStatement,
+    scope: SqlScope,
+    context: CallContext,
+  ): AsyncGenerator<SqlProgress | SqlRun> {
+    const { clock, services, logger } = this.#parts
+    const started = { ...statement, id: randomUUID(), startedAtMs: clock.nowMs(), isPinned: false }
+    const finish = (result: SqlResult | null, error: string | null): SqlRun => {
+      const run = {
+        ...started,
+        elapsedMs: clock.nowMs() - started.startedAtMs,
+        result,
+        error,
+        hasRows: result !== null,
+      }
+      try {
+        this.#history.add(run)
+      } catch (cause) {
+        logger.warn('the history was not saved', { error: describeError(cause) }) // must not hide the error of the run
+      }
+      return run
+    }
+    let failure: string | null = 'The query was stopped.'
+    try {
+      const { tables, edits } = await this.#resolve(statement, context)
+      const sources: Record<string, TopicSource | RowSource> = {}
+      for (const [view, table] of tables) {
+        if ('state' in table) {
+          const notes: string[] = []
+          const note = (text: string) => void notes.push(`kafka.${table.state.name}: ${text}`)
+          const rows = await table.state.read({
+            ...context,
+            services: services(),
+            connectionId: table.connectionId,
+            nowMs: clock.nowMs(),
+            note,
+          })
+          sources[view] = { columns: table.state.columns, rows, notes }
+        } else
+          sources[view] =
+            scope === 'snapshot' ? this.#sourceOf(table) : await this.#sourceWithStats(table, context)
+      }
+      const call = {
+        ...this.#settings,
+        statement,
+        scope,
+        sources,
+        edits,
+        resultFile: this.#history.fileOf(started.id),
+      }
+      for await (const item of (await this.#engine()).run(call, context)) {
+        if ('columns' in item) failure = null
+        yield 'columns' in item ? finish(item, null) : item
+      }
+    } catch (error) {
+      if (context.signal.aborted) return
+      failure = describeError(error)
+      throw error
+    } finally {
+      if (failure !== null) finish(null, failure)
+    }
+  }
+
+  async #produce(
+    { runId, connectionId, topic, confirmation }: Parameters<AppServices['sql']['produce']>[0],
+    context: CallContext,
+  ) {
+    const { access, jobs, services } = this.#parts
+    access.guard({ connectionId, action: 'produce records', objectName: topic, confirmation })
+    const result = this.#history.resultOf(runId)
+    await services().topics.get({ connectionId, name: topic }, context) // a typing error must not create a topic
+    const engine = await this.#engine()
+    const { id } = jobs.start({
+      connectionId,
+      title: `Produce a SQL result to ${topic}`,
+      run: (job) =>
+        produceResult(result, {
+          ...job,
+          client: access.client(connectionId),
+          topic,
+          readRows: (offset) => engine.rows({ ...result, offset }),
+        }),
+    })
+    return { jobId: id }
+  }
+}

@@ -1,0 +1,387 @@
+import { execFile } from 'node:child_process'
+import fs from 'node:fs'
+import path from 'node:path'
+import { promisify } from 'node:util'
+import { DuckDBInstance } from '@duckdb/node-api'
+import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { type RunningCluster, startCluster } from '#broker'
+import { openSchemaCodec } from '#broker/serde/open-schema-codec'
+import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { CALL, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
+import { KAFKA_TABLES } from './kafka-tables.ts'
+import { readRanges } from './read-ranges.ts'
+
+const START_MS = Date.UTC(2024, 0, 1)
+const EVENT_COUNT = 12_000
+
+let cluster: RunningCluster
+let app: SqlFixture
+const rowsOf = async (text: string) => (await app.run(text)).rows
+
+async function fill(topic: string, records: Parameters<SqlFixture['produce']>[1], partitionCount = 1) {
+  await app.createTopic(topic, partitionCount)
+  await app.produce(topic, records)
+}
+
+beforeAll(async () => {
+  cluster = await startCluster({ brokers: 1, schemaRegistry: true })
+  app = await openSqlFixture(cluster, { limits: { resultRows: 15_000 } })
+  await fill('orders', ['{"id":1,"city":"Gent"}', '{"id":2,"city":"Wien, \\"AT\\""}'])
+  await fill(
+    'events',
+    Array.from({ length: EVENT_COUNT }, (_, n) => ({
+      key: Buffer.from(`k${n % 100}`),
+      value: Buffer.from(`{"n":${n}}`),
+      timestampMs: START_MS + n * 1_000,
+    })),
+    3,
+  )
+})
+
+afterAll(async () => {
+  await app.close()
+  await cluster.stop()
+})
+
+describe('types', () => {
+  // DuckDB generates the rows. The expected results come from a Parquet file that Loupe has not touched.
+  const SOURCE = `SELECT i AS id, [9223372036854775807, -9223372036854775808, 9007199254740993, 0][i % 4 + 1]::BIGINT AS big,
+    ['99999999999999999999.999999999', '-0.000000001', '19.99'][i % 3 + 1]::DECIMAL(38,9) AS amount, i / 8 AS ratio, i % 2 = 0 AS paid,
+    ['Zürich', 'a"b\\', '', '🙂', NULL][i % 5 + 1] AS city, TIMESTAMP '2024-02-28' + to_microseconds(i * 7654321123) AS placed,
+    range(i % 4) AS sizes, {'zip': i % 7, 'street': 's' || i} AS address FROM range(60) r(i)`
+  const QUERIES = [
+    'SELECT id, big, ratio, paid, city, placed, sizes, address FROM t',
+    'SELECT min(big), max(big), sum(big), count(DISTINCT big) FROM t',
+    'SELECT id FROM t WHERE big = 9007199254740993 AND big <> 9007199254740992',
+    'SELECT amount::VARCHAR, count(*) FROM t GROUP BY 1',
+    'SELECT sum(amount::DECIMAL(38,9)), min(amount::DECIMAL(38,9)) FROM t',
+    'SELECT paid, avg(ratio), median(ratio) FROM t GROUP BY ROLLUP (paid)',
+    'SELECT upper(city), length(city), count(city) FROM t GROUP BY ALL',
+    "SELECT date_trunc('day', placed), max(epoch_us(placed)) FROM t GROUP BY 1",
+    'SELECT id, unnest(sizes) FROM t',
+    'SELECT address.zip, list(address.street ORDER BY id) FROM t GROUP BY 1 HAVING count(*) > 8',
+    'SELECT id, placed - lag(placed) OVER (PARTITION BY paid ORDER BY id) FROM t',
+    'SELECT a.id, b.city FROM t a LEFT JOIN t b ON a.id = b.address.zip',
+    'WITH w AS (SELECT id, ratio FROM t WHERE paid) FROM w WHERE ratio > (SELECT avg(ratio) FROM t)',
+    'SELECT id FROM t EXCEPT SELECT list_sum(sizes) FROM t',
+  ]
+  const record = (name: string, fields: object) => ({
+    type: 'record',
+    name,
+    fields: Object.entries(fields).map(([field, type]: [string, unknown]) => ({ name: field, type })),
+  })
+  const AVRO = record('Row', {
+    id: 'int',
+    big: 'long',
+    amount: { type: 'bytes', logicalType: 'decimal', precision: 38, scale: 9 },
+    ratio: 'double',
+    paid: 'boolean',
+    city: ['null', 'string'],
+    placed: { type: 'long', logicalType: 'timestamp-micros' },
+    sizes: { type: 'array', items: 'long' },
+    address: record('Address', { zip: 'int', street: 'string' }),
+  })
+  const PROTOBUF = `syntax = "proto3"; import "google/protobuf/timestamp.proto";
+    message Row { int32 id = 1; sint64 big = 2; string amount = 3; double ratio = 4; bool paid = 5; optional string city = 6;
+      google.protobuf.Timestamp placed = 7; repeated int64 sizes = 8; Address address = 9; }
+    message Address { int32 zip = 1; string street = 2; }`
+
+  async function encode(
+    topic: string,
+    { type, text }: { type: 'AVRO' | 'PROTOBUF'; text: string },
+    lines: readonly string[],
+  ) {
+    const response = await fetch(`${cluster.schemaRegistry}/subjects/${topic}-value/versions`, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body: JSON.stringify({ schemaType: type, schema: text }),
+    })
+    const id = Number(Reflect.get(Object(await response.json()), 'id'))
+    const codec = openSchemaCodec({ type, text, references: [] })
+    return lines.map((line) => ({ value: withSchemaFrame(id, codec.encode(line)) }))
+  }
+
+  it.each([
+    ['plain', null],
+    ['avro', { type: 'AVRO', text: JSON.stringify(AVRO) }],
+    ['proto', { type: 'PROTOBUF', text: PROTOBUF }],
+  ] as const)('returns the results of DuckDB on Parquet for the topic %s', async (topic, schema) => {
+    const instance = await DuckDBInstance.create()
+    const duckdb = await instance.connect()
+    const direct = async (text: string) => (await duckdb.runAndReadAll(text)).getRows()
+    const original = path.join(app.dataDirectory, `${topic}.parquet`)
+    await direct(`COPY (${SOURCE}) TO '${original}'`)
+    const lines = (
+      await direct(
+        `SELECT to_json(r) FROM (SELECT * REPLACE (strftime(placed, '%Y-%m-%dT%H:%M:%S.%fZ') AS placed ${topic === 'proto' ? ', amount::VARCHAR AS amount' : ''}) FROM '${original}') r`,
+      )
+    ).map(String)
+    await fill(topic, schema === null ? lines : await encode(topic, schema, lines), 2)
+    const { runId, notes } = await app.run(`FROM ${topic}`)
+    expect(notes).toEqual([])
+    const exported = await app.services.sql.export(
+      { runId, format: 'parquet', file: `${topic}.parquet` },
+      CALL,
+    )
+    for (const query of QUERIES) {
+      const on = (table: string) =>
+        `SELECT COLUMNS(*)::VARCHAR FROM (${query.replace(/\bt\b/g, table)}) ORDER BY ALL`
+      const { rows } = await app.run(on(topic), { scope: 'snapshot' })
+      expect(rows.length, query).toBeGreaterThan(0)
+      for (const file of [original, exported.filePath])
+        expect(rows, query).toEqual(await direct(on(`'${file}'`)))
+    }
+    duckdb.closeSync()
+    instance.closeSync()
+  })
+
+  it('uses the maps, decimals and unsigned integers of schemas', async () => {
+    const avro = record('M', {
+      tags: { type: 'map', values: 'double' },
+      price: { type: 'bytes', logicalType: 'decimal', precision: 9, scale: 2 },
+      none: ['null', 'long'],
+    })
+    await fill('maps', [
+      ...(await encode('maps', { type: 'AVRO', text: JSON.stringify(avro) }, [
+        '{"tags":{"a":"NaN"},"price":0.10,"none":null}',
+      ])),
+      ...(await encode(
+        'unsigned',
+        { type: 'PROTOBUF', text: 'syntax = "proto3"; message U { uint64 u = 1; }' },
+        ['{"u":"18446744073709551615"}'],
+      )),
+    ])
+    expect(await rowsOf('SELECT tags[\'a\'], price * 3, typeof("none"), u - 1 FROM maps')).toEqual([
+      ['nan', '0.30', 'BIGINT', null],
+      [null, null, 'BIGINT', '18446744073709551614'],
+    ])
+  })
+
+  it('widens types, keeps invalid records, and reports both', async () => {
+    await fill('mixed.v1', [
+      '{"a":1,"b":1,"_key":7}',
+      '{"a":"x",\n"b":1.5,"b":1.5,"t":"2024-01-01T02:00:00+02:00"}',
+      '{"b":"cut',
+      { value: Buffer.from([0xff]) },
+      { value: withSchemaFrame(999, Buffer.from('x')) },
+      { key: Buffer.from([0, 1]), headers: [{ key: 'h', value: Buffer.from('v') }] },
+    ])
+    const { rows, notes } = await app.run(
+      'SELECT a, b, concat(_value, _key, _headers[\'h\'], t, "value._key") FROM mixed.v1',
+    )
+    expect(rows).toEqual([
+      ['1', '1.0', '7'],
+      ['x', '1.5', '2024-01-01 00:00:00+00'],
+      [null, null, '{"b":"cut'],
+      [null, null, ''],
+      [null, null, ''],
+      [null, null, '0x0001v'],
+    ])
+    expect(notes.join()).toMatch(
+      /a contains numbers and text.*2 values .* cannot be decoded.*offset 3.*1 value .* JSON object/,
+    )
+  })
+})
+
+describe('reading', () => {
+  it.each([
+    ['SELECT count(n) FROM events e WHERE e._partition IN (0, 2) AND _offset BETWEEN 5 AND 9', '10', 10],
+    ['SELECT count(n) FROM events WHERE 3 > _offset AND _partition > 0', '6', 6],
+    [
+      "SELECT count(n) FROM events WHERE _timestamp >= TIMESTAMP '2024-01-01' + INTERVAL 11990 SECOND",
+      '10',
+      10,
+    ],
+    ['SELECT count(n) FROM events WHERE _timestamp > current_date - 1', '0', 0],
+    ['SELECT count(n) FROM (FROM events LIMIT 7)', '7', 7],
+    ['SELECT count(*) FROM events LIMIT 1', '12000', EVENT_COUNT],
+    ['SELECT count(*) FROM events WHERE _offset < 1.4 AND (_offset = 0 OR _partition = 1)', '4', EVENT_COUNT],
+    ['SELECT count(*) FROM events a, events b WHERE a._offset = 0 AND b._offset = 1', '9', EVENT_COUNT],
+  ])('%s', async (text, count, readRecords) => {
+    expect(await app.run(text)).toMatchObject({ rows: [[count]], readRecords })
+  })
+
+  it('reads only the partition of a key', async () => {
+    const result = await app.run('SELECT count(n) FROM events WHERE _key = :key', {
+      parameters: { key: 'k7' },
+    })
+    expect(result).toMatchObject({ rows: [['120']], notes: [expect.stringContaining('murmur2')] })
+    expect(result.readRecords).toBeLessThan(EVENT_COUNT / 2)
+  })
+
+  it('reports that only the newest records were used', async () => {
+    expect(await app.run('SELECT count(*), max(n) FROM events', { scope: 'newest' })).toMatchObject({
+      rows: [['10000', '11999']],
+      notes: [expect.stringContaining('10,000 of 12,000')],
+    })
+  })
+
+  it('refreshes a snapshot after new records, new types, deleted records and a new topic', async () => {
+    const text = 'SELECT sum(n) FROM growing'
+    await fill('growing', ['{"n":1}', '{"n":2}'])
+    await app.run(text)
+    await app.produce('growing', ['{"n":4}'])
+    expect(
+      await app.services.sql.explain({ connectionId: app.connectionId, text, parameters: {} }, CALL),
+    ).toMatchObject([{ recordCount: 1, snapshot: { newerCount: 1 } }])
+    expect(await app.run(text, { scope: 'snapshot' })).toMatchObject({
+      rows: [['3']],
+      readRecords: 0,
+      snapshotAtMs: expect.any(Number),
+    })
+    expect(await app.run(text)).toMatchObject({ rows: [['7']], readRecords: 1 })
+    await app.produce('growing', ['{"n":0.5}'])
+    expect(await rowsOf(text)).toEqual([['7.5']])
+    await app.client.admin.deleteRecords('growing', [{ partition: 0, offset: 2 }])
+    expect(await rowsOf(text)).toEqual([['4.5']])
+    await app.client.admin.deleteTopics(['growing'])
+    await app.createTopic('growing')
+    expect((await app.run('FROM growing', { scope: 'snapshot' })).rows).toEqual([])
+  })
+
+  it('fails if the topic is deleted during the read', async () => {
+    await fill(
+      'deleted',
+      Array.from({ length: 8 }, () => 'x'.repeat(700_000)),
+    )
+    let isDeleted = false
+    const remove = async () => {
+      await app.client.admin.deleteTopics(['deleted'])
+      await app.createTopic('deleted')
+      isDeleted = true
+    }
+    await expect(
+      readRanges({
+        ...CALL,
+        client: app.client,
+        topic: 'deleted',
+        ranges: [{ partition: 0, from: 0, to: 8 }],
+        visit: () => (isDeleted ? null : remove()),
+      }),
+    ).rejects.toThrow('was deleted while')
+  })
+
+  it('has the state of the cluster as tables', async () => {
+    const counts = await rowsOf(
+      KAFKA_TABLES.map(({ name }) => `SELECT '${name}', count(t) > 0 FROM kafka.${name} t`).join(
+        ' UNION ALL ',
+      ),
+    )
+    expect(Object.fromEntries(counts)).toMatchObject({
+      topics: 'true',
+      configs: 'true',
+      brokers: 'true',
+      acls: 'false',
+    })
+    expect(await rowsOf("SELECT sum(end_offset) FROM kafka.partitions WHERE topic = 'events'")).toEqual([
+      ['12000'],
+    ])
+  })
+
+  it('distinguishes topics from the names of WITH, and describes topics', async () => {
+    expect(
+      await rowsOf(
+        'WITH RECURSIVE r(n) AS (SELECT 1 UNION SELECT n + 1 FROM r WHERE n < 2) FROM (WITH orders AS (FROM Orders WHERE id = 2) SELECT n FROM orders JOIN r ON id = n); -- end',
+      ),
+    ).toEqual([['2']])
+    expect((await rowsOf('DESCRIBE orders'))[0]?.slice(0, 2)).toEqual(['id', 'BIGINT'])
+  })
+})
+
+describe('results', () => {
+  it('exports exact values, and joins files and connections', async () => {
+    await app.connect('Other shop', 'open')
+    const { runId } = await app.run('SELECT 1 AS id, 9007199254740993::HUGEINT AS total')
+    for (const format of ['csv', 'json', 'ndjson', 'parquet'] as const)
+      await app.services.sql.export({ runId, format, file: `out.${format}` }, CALL)
+    expect(
+      await rowsOf(
+        `SELECT city, total FROM "Other shop".orders NATURAL JOIN 'out.parquet' NATURAL JOIN read_csv('out.csv') NATURAL JOIN 'out.json' a NATURAL JOIN 'out.ndjson' b`,
+      ),
+    ).toEqual([['Gent', '9007199254740993']])
+    await expect(
+      app.services.sql.export({ runId, format: 'csv', file: 'out.csv' }, CALL),
+    ).rejects.toMatchObject({ code: 'already-exists' })
+  })
+
+  it('produces a result, but not on a read-only connection', async () => {
+    await app.createTopic('copy')
+    const { runId } = await app.run("SELECT 'k' AS _key, [9007199254740993] AS ids")
+    await expect(
+      app.services.sql.produce(
+        { runId, topic: 'copy', connectionId: await app.connect('Locked', 'readOnly') },
+        CALL,
+      ),
+    ).rejects.toMatchObject({ code: 'read-only' })
+    await app.services.sql.produce({ runId, topic: 'copy', connectionId: app.connectionId }, CALL)
+    await expect.poll(() => rowsOf('SELECT _key, ids FROM "copy"')).toEqual([['k', '[9007199254740993]']])
+  })
+
+  it('prints only the result in a terminal', async () => {
+    const args = [
+      'electron/sql.ts',
+      'SELECT id, city FROM orders',
+      '--format',
+      'csv',
+      '--connection',
+      'Shop',
+      '--data-dir',
+      app.dataDirectory,
+    ]
+    expect((await promisify(execFile)(process.execPath, args)).stdout).toBe('1,Gent\n2,"Wien, ""AT"""\n')
+  })
+})
+
+describe('bad input', () => {
+  // ^ marks the place of the error.
+  it.each([
+    ["SELECT '🙂é' FROM ^WHERE", 'Expected a topic'],
+    ['SELECT (1 + 2^', 'closing parenthesis'],
+    ['FROM dead^-letters', 'double quotes'],
+    ["SELECT 'é', :p FROM ^ordres", 'Did you mean orders?'],
+    ["/* a */ SELECT 'é', :p FROM orders WHERE ^ctiy = 1", 'Did you mean city?'],
+    ['SELECT ^o.citi FROM orders o', 'Did you mean city?'],
+    ['SELECT ^:other', 'needs a value'],
+    ["^COPY (SELECT 1) TO 'x.csv'", 'Only SELECT'],
+    ['SELECT 1; ^INSTALL httpfs', 'one statement'],
+  ])('%s', async (text, message) => {
+    const run = app.run(text.replace('^', ''), { parameters: { p: "it's long" } })
+    await expect(run).rejects.toThrow(message)
+    await expect(run).rejects.toMatchObject({ detail: { offset: text.indexOf('^') } })
+    expect((await app.services.sql.history({}, CALL))[0]?.error).toContain(message)
+  })
+
+  it('rejects files outside of the folder', async () => {
+    const secret = path.join(app.dataDirectory, 'connections.json')
+    fs.symlinkSync(secret, path.join((await app.services.sql.catalog({}, CALL)).filesFolder, 'link.json'))
+    for (const table of [
+      "'../../connections.json'",
+      "'link.json'",
+      `query('FROM read_text(''${secret}'')')`,
+      "'http://127.0.0.1:1/a.csv'",
+    ])
+      await expect(app.run(`FROM ${table}`), table).rejects.toThrow('can only read files in')
+  })
+
+  const ENDLESS = 'SELECT sum(a.range * b.range) FROM range(9999999) a, range(999999) b'
+
+  it('cancels a query, and cuts a cross join at the row limit', async () => {
+    const stop = new AbortController()
+    await expect(
+      app.run(ENDLESS, {
+        signal: stop.signal,
+        onProgress: ({ step }) => step === 'Running the query' && stop.abort(),
+      }),
+    ).rejects.toMatchObject({ code: 'cancelled' })
+    const result = await app.run('SELECT a.n FROM events a, events b, events c')
+    expect(result).toMatchObject({ rowCount: 15_000, isTruncated: true })
+    expect(await app.services.sql.rows({ runId: result.runId, offset: 14_998 }, CALL)).toHaveLength(2)
+  })
+
+  it('stops at the limits for time and disk space', async () => {
+    const limited = await openSqlFixture(cluster, { limits: { timeoutMs: 200, diskBytes: 100_000 } })
+    await expect(limited.run(ENDLESS)).rejects.toThrow('time limit')
+    await expect(limited.run('FROM events')).rejects.toThrow('disk space')
+    await limited.close()
+  })
+})

@@ -1,0 +1,174 @@
+/** Finds tables and their conditions in the syntax tree of DuckDB's `json_serialize_sql`. */
+import { RECORD_COLUMNS } from './topic-content.ts'
+
+/** The properties of nodes that Loupe reads. */
+export interface SyntaxNode {
+  readonly type?: unknown
+  readonly class?: string
+  readonly alias?: string
+  readonly query_location?: number
+  readonly catalog_name?: string
+  readonly schema_name?: string
+  readonly table_name?: string
+  readonly column_name_alias?: readonly string[]
+  readonly column_names?: readonly string[]
+  readonly using_columns?: readonly string[]
+  readonly function_name?: string
+  readonly function?: SyntaxNode
+  readonly ref_type?: string
+  readonly cte_name?: string
+  readonly cte_map?: { readonly map: readonly { readonly key: string; readonly value: SyntaxNode }[] }
+  readonly select_list?: readonly SyntaxNode[]
+  readonly from_table?: SyntaxNode
+  readonly where_clause?: SyntaxNode | null
+  readonly group_sets?: readonly unknown[]
+  readonly aggregate_handling?: string
+  readonly having?: unknown
+  readonly qualify?: unknown
+  readonly sample?: unknown
+  readonly modifiers?: readonly SyntaxNode[]
+  readonly limit?: SyntaxNode | null
+  readonly offset?: SyntaxNode | null
+  readonly children?: readonly SyntaxNode[]
+  readonly left?: SyntaxNode
+  readonly right?: SyntaxNode
+  readonly input?: SyntaxNode
+  readonly lower?: SyntaxNode
+  readonly upper?: SyntaxNode
+  readonly value?: { readonly value?: unknown }
+}
+
+export type Operator = 'in' | '<' | '<=' | '>' | '>='
+
+/** A comparison that all used rows of a table pass. */
+export interface Condition<Value> {
+  readonly column: string
+  readonly operator: Operator
+  readonly values: readonly Value[]
+}
+
+/** Each operator, and the operator for exchanged operands. */
+const COMPARISONS = new Map<unknown, readonly [Operator, Operator]>([
+  ['COMPARE_EQUAL', ['in', 'in']],
+  ['COMPARE_LESSTHAN', ['<', '>']],
+  ['COMPARE_LESSTHANOREQUALTO', ['<=', '>=']],
+  ['COMPARE_GREATERTHAN', ['>', '<']],
+  ['COMPARE_GREATERTHANOREQUALTO', ['>=', '<=']],
+])
+
+function childrenOf(node: object): SyntaxNode[] {
+  return Object.values(node).filter(
+    (value: unknown): value is SyntaxNode => typeof value === 'object' && value !== null,
+  )
+}
+
+export function allNodes(node: object): SyntaxNode[] {
+  return [node, ...childrenOf(node).flatMap(allNodes)]
+}
+
+/** Returns the uses of tables. Names that a WITH clause defines are not tables. */
+export function tableNodes(node: SyntaxNode, defined: readonly string[] = []): SyntaxNode[] {
+  if (node.type === 'BASE_TABLE')
+    return !node.schema_name && defined.includes(node.table_name?.toLowerCase() ?? '') ? [] : [node]
+  const names = [...defined, ...(node.cte_name === undefined ? [] : [node.cte_name.toLowerCase()])]
+  const tables: SyntaxNode[] = []
+  for (const { key, value } of node.cte_map?.map ?? []) {
+    tables.push(...tableNodes(value, names))
+    names.push(key.toLowerCase())
+  }
+  return [...tables, ...childrenOf({ ...node, cte_map: null }).flatMap((child) => tableNodes(child, names))]
+}
+
+/** Returns false if the statement certainly uses no field of a value. */
+export function needsValues(root: SyntaxNode): boolean {
+  const aliases = tableNodes(root).map(aliasOf)
+  return allNodes(root).some((node) => {
+    if (node.class === 'COLUMN_REF') return !aliases.some((alias) => recordColumn(node, alias, true) !== null)
+    const hasNames = Boolean(node.using_columns?.length || node.column_name_alias?.length)
+    return (
+      hasNames ||
+      node.class === 'STAR' ||
+      node.class === 'POSITIONAL_REFERENCE' ||
+      node.ref_type === 'NATURAL' ||
+      node.type === 'PIVOT'
+    )
+  })
+}
+
+/** Returns the conditions of the WHERE clause on `_key`, `_offset` and the other columns of records. */
+export function conditionsOf(root: SyntaxNode, table: SyntaxNode): Condition<SyntaxNode>[] {
+  const select = allNodes(root).find((node) => joinedTables(node.from_table).includes(table))
+  if (!select?.where_clause || select.sample || table.column_name_alias?.length) return []
+  const compare = (
+    operand: SyntaxNode | undefined,
+    operator: Operator,
+    operands: readonly (SyntaxNode | undefined)[],
+  ) => {
+    const column = operand && recordColumn(operand, aliasOf(table), select.from_table === table)
+    const values = operands.filter((value) => value !== undefined)
+    return column && values.every(isConstant) ? [{ column, operator, values }] : []
+  }
+  const find = (node: SyntaxNode): Condition<SyntaxNode>[] => {
+    const { type, children = [] } = node
+    if (type === 'CONJUNCTION_AND') return children.flatMap(find)
+    if (type === 'COMPARE_IN') return compare(children[0], 'in', children.slice(1))
+    if (type === 'COMPARE_BETWEEN')
+      return [...compare(node.input, '>=', [node.lower]), ...compare(node.input, '<=', [node.upper])]
+    const operators = COMPARISONS.get(type)
+    return operators === undefined
+      ? []
+      : [...compare(node.left, operators[0], [node.right]), ...compare(node.right, operators[1], [node.left])]
+  }
+  return find(select.where_clause)
+}
+
+/** Returns the number of records that are enough for the statement, if any records of the table are. */
+export function limitOf(root: SyntaxNode, table: SyntaxNode): number | undefined {
+  const select = allNodes(root).find((node) => node.from_table === table)
+  const [modifier] = select?.modifiers ?? []
+  if (select === undefined || modifier?.type !== 'LIMIT_MODIFIER' || modifier.offset) return undefined
+  const isFiltered = [select.where_clause, select.having, select.qualify, select.sample, table.sample].some(
+    Boolean,
+  )
+  const isGrouped = Boolean(select.group_sets?.length) || select.aggregate_handling !== 'STANDARD_HANDLING'
+  // A function can be an aggregate.
+  const hasFunctions = allNodes(select.select_list ?? []).some((node) => node.function_name !== undefined)
+  const limit = modifier.limit?.value?.value
+  return isFiltered || isGrouped || hasFunctions || typeof limit !== 'number' ? undefined : limit
+}
+
+/** The conditions reject NULL, so they also apply to outer joins. In ASOF and POSITIONAL joins, other rows would match. */
+function joinedTables(node: SyntaxNode | undefined): SyntaxNode[] {
+  if (node === undefined || node.sample) return []
+  if (node.type !== 'JOIN') return [node]
+  return node.ref_type === 'ASOF' || node.ref_type === 'POSITIONAL'
+    ? []
+    : [node.left, node.right].flatMap(joinedTables)
+}
+
+function aliasOf(table: SyntaxNode): string {
+  return (table.alias || table.table_name || '').toLowerCase()
+}
+
+function recordColumn(node: SyntaxNode, alias: string, isOnlyTable: boolean): string | null {
+  const path = node.column_names?.join('.').toLowerCase()
+  return (
+    RECORD_COLUMNS.find(({ name }) => path === `${alias}.${name}` || (isOnlyTable && path === name))?.name ??
+    null
+  )
+}
+
+function isConstant(expression: SyntaxNode): boolean {
+  return allNodes(expression).every((node) => {
+    if (node.class === 'COLUMN_REF')
+      return /^current_(date|timestamp)$/i.test(node.column_names?.join('.') ?? '')
+    const value = node.value?.value
+    const isRounded = typeof value === 'number' && Math.abs(value) > Number.MAX_SAFE_INTEGER
+    return (
+      !isRounded &&
+      node.class !== 'SUBQUERY' &&
+      node.class !== 'COLLATE' &&
+      !/random|uuid/.test(node.function_name ?? '')
+    )
+  })
+}

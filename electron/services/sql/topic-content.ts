@@ -1,0 +1,79 @@
+/** The columns of a topic, and the SQL that converts the lines of `RecordLines` to these columns. */
+import type { SqlColumn } from '#contract/sql'
+import { quoteName, quoteText } from '#contract/sql-text'
+import { conflictsOf, emptyShape, type Shape, structOf, typeOf } from './shape.ts'
+
+/** Facts about the values that were read. */
+export interface TopicContent {
+  readonly shape: Shape
+  /** Values that are text, but not JSON objects. */
+  textCount: number
+  undecodedCount: number
+  /** The place and the reason for the first value that could not be decoded. */
+  firstFailure: string | null
+}
+
+/** The last millisecond of the year 9999. Larger timestamps have another unit. */
+const MAX_TIMESTAMP_MS = 253_402_300_799_999
+const MAX_CONFLICTS = 10
+
+/** The columns that every topic has. */
+export const RECORD_COLUMNS = [
+  { name: '_key', type: 'VARCHAR', source: 'k' },
+  { name: '_partition', type: 'INTEGER', source: 'p' },
+  { name: '_offset', type: 'BIGINT', source: 'o' },
+  {
+    name: '_timestamp',
+    type: 'TIMESTAMP',
+    source: `CASE WHEN t BETWEEN 0 AND ${MAX_TIMESTAMP_MS} THEN epoch_ms(t) END`,
+  },
+  { name: '_headers', type: 'MAP(VARCHAR, VARCHAR)', source: 'coalesce(h, MAP {})' },
+] as const
+const TEXT_COLUMN = { name: '_value', type: 'VARCHAR', source: 'x' }
+
+export function emptyContent(): TopicContent {
+  return { shape: emptyShape(), textCount: 0, undecodedCount: 0, firstFailure: null }
+}
+
+export function columnsOf({ shape, textCount }: TopicContent): (SqlColumn & { readonly source: string })[] {
+  const isReserved = (name: string) =>
+    [...RECORD_COLUMNS, TEXT_COLUMN].some((column) => column.name === name.toLowerCase())
+  const fields = shape.fields.map((field) => ({
+    name: isReserved(field.name) ? `value.${field.name}` : field.name,
+    type: typeOf(field),
+    source: `v.${quoteName(field.name)}`,
+  }))
+  return [...fields, ...(textCount > 0 || fields.length === 0 ? [TEXT_COLUMN] : []), ...RECORD_COLUMNS]
+}
+
+/** Returns a query for the lines in a file. */
+export function selectLines(content: TopicContent, file: string, maxLineBytes: number): string {
+  const columns = columnsOf(content).map(
+    ({ name, type, source }) => `CAST(${source} AS ${type}) AS ${quoteName(name)}`,
+  )
+  const value = content.shape.fields.length === 0 ? 'JSON' : structOf(content.shape, 'reading')
+  // The scanner has checked the lines. `ignore_errors` only accepts objects that have the same key twice.
+  return `SELECT ${columns.join(', ')} FROM read_json(${quoteText(file)}, format = 'newline_delimited', ignore_errors = true,
+    maximum_object_size = ${maxLineBytes}, hive_partitioning = false, columns = {k: 'VARCHAR', p: 'INTEGER', o: 'BIGINT', t: 'BIGINT',
+    h: 'MAP(VARCHAR, VARCHAR)', x: 'VARCHAR', v: ${quoteText(value)}})`
+}
+
+export function notesOf(
+  topic: string,
+  { shape, textCount, undecodedCount, firstFailure }: TopicContent,
+): string[] {
+  const notes = conflictsOf(shape, topic).slice(0, MAX_CONFLICTS)
+  const values = (count: number) =>
+    `${count.toLocaleString('en')} ${count === 1 ? 'value' : 'values'} of ${topic}`
+  if (undecodedCount > 0)
+    notes.push(`${values(undecodedCount)} cannot be decoded. The columns are NULL. ${firstFailure}`)
+  if (textCount > 0 && shape.fields.length > 0)
+    notes.push(
+      `${values(textCount)} cannot be read as a JSON object. The columns are NULL, and _value has the text.`,
+    )
+  if (shape.hasOtherFields)
+    notes.push(
+      `Some fields of ${topic} have no column: the topic has too many fields, or their names are empty or differ only in case.`,
+    )
+  return notes
+}

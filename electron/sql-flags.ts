@@ -1,0 +1,90 @@
+/** The command line of `npm run sql`. */
+import { parseArgs } from 'node:util'
+import { describeError } from '#broker/base/logger'
+import { dataDirectoryOption, integerOption, UsageError } from './options.ts'
+import { defaultDataDirectory } from './platform/data-directory.ts'
+
+export const SQL_HELP = `Usage: npm run --silent sql -- "SELECT ..." [flags]
+
+  --connection NAME       a connection that is saved in the app (default: the local cluster)
+  --bootstrap HOST:PORT   a cluster without TLS and SASL
+  --schema-registry URL   the registry for --bootstrap
+  --format FORMAT         table (default), csv or json
+  --header                starts csv with the names of the columns
+  --param NAME=VALUE      the value of :NAME; can be repeated
+  --newest                uses only the newest 10,000 records of each topic
+  --memory MIB            memory for DuckDB (default: 1024)
+  --timeout SECONDS       time for the query after its topics are read (default: 120)
+  --data-dir DIRECTORY    the data directory of the app
+
+Queries can read files in the current directory. Notes and errors go to stderr.
+`
+
+const TEXT = { type: 'string' } as const
+const FLAG = { type: 'boolean', default: false } as const
+const OPTIONS = {
+  connection: TEXT,
+  bootstrap: TEXT,
+  'schema-registry': TEXT,
+  format: TEXT,
+  header: FLAG,
+  param: { ...TEXT, multiple: true },
+  newest: FLAG,
+  memory: TEXT,
+  timeout: TEXT,
+  'data-dir': TEXT,
+  help: FLAG,
+} as const
+
+export type SqlFlags = Exclude<ReturnType<typeof parseSqlFlags>, 'help'>
+
+/** @throws UsageError. */
+export function parseSqlFlags(argv: readonly string[]) {
+  const { values, positionals } = parse(argv)
+  if (values.help) return 'help'
+  const [text, extra] = positionals
+  if (text === undefined || extra !== undefined) throw new UsageError('Pass one query, in quotes.')
+  const format = (['table', 'csv', 'json'] as const).find((name) => name === (values.format ?? 'table'))
+  if (format === undefined) throw new UsageError(`--format takes table, csv or json, not "${values.format}".`)
+  const { connection, bootstrap, 'schema-registry': schemaRegistry = null, memory, timeout } = values
+  if (connection !== undefined && bootstrap !== undefined)
+    throw new UsageError('Use either --connection or --bootstrap.')
+  if (bootstrap !== undefined && !/^[^\s,/]+:\d+(,[^\s,/]+:\d+)*$/.test(bootstrap))
+    throw new UsageError(`--bootstrap takes HOST:PORT, not "${bootstrap}".`)
+  if (schemaRegistry !== null && (bootstrap === undefined || !/^https?:\/\/./.test(schemaRegistry)))
+    throw new UsageError('--schema-registry takes an HTTP URL, and needs --bootstrap.')
+  return {
+    text,
+    format,
+    connection,
+    address: bootstrap === undefined ? null : { bootstrapServers: bootstrap, schemaRegistry },
+    hasHeader: values.header,
+    scope: values.newest ? 'newest' : 'all',
+    parameters: Object.fromEntries((values.param ?? []).map(parameterOf)),
+    limits: {
+      ...(memory === undefined
+        ? {}
+        : { memoryBytes: integerOption(memory, { name: 'memory', min: 128, max: 1_048_576 }) * 1024 ** 2 }),
+      ...(timeout === undefined
+        ? {}
+        : { timeoutMs: integerOption(timeout, { name: 'timeout', min: 1, max: 86_400 }) * 1_000 }),
+    },
+    dataDirectory: dataDirectoryOption(values['data-dir'], defaultDataDirectory),
+  } as const
+}
+
+function parse(argv: readonly string[]) {
+  // A query that starts with a comment is not a flag.
+  const args = argv.map((arg) => (/^--\s/.test(arg) ? ` ${arg}` : arg))
+  try {
+    return parseArgs({ args, options: OPTIONS, allowPositionals: true })
+  } catch (error) {
+    throw new UsageError(describeError(error).split('. ')[0] ?? '')
+  }
+}
+
+function parameterOf(text: string): [string, string] {
+  const [, name, value = ''] = /^:?(\w+)=(.*)$/s.exec(text) ?? []
+  if (name === undefined) throw new UsageError(`--param takes NAME=VALUE, not "${text}".`)
+  return [name, value]
+}

@@ -1,0 +1,96 @@
+/** The services of the app with a connection to a real cluster, for tests and benchmarks of SQL. */
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { KafkaClient, type ProducerRecord, type RunningCluster, systemRuntime } from '#broker'
+import { silentLogger } from '#broker/base/logger'
+import type { GuardMode } from '#contract/connections'
+import { AppError } from '#contract/errors'
+import type { SqlProgress, SqlScope } from '#contract/sql'
+import { ConnectionId } from '#contract/values'
+import { createApp } from '../compose.ts'
+import { createHeadlessPlatform } from '../platform/headless/headless-platform.ts'
+import type { SqlOptions } from '../services/sql/sql-service.ts'
+import { PLAINTEXT } from './connections-fixture.ts'
+
+export const CALL = { signal: new AbortController().signal }
+
+interface RunOptions {
+  readonly scope?: SqlScope
+  readonly parameters?: Record<string, string>
+  readonly signal?: AbortSignal
+  readonly onProgress?: (progress: SqlProgress) => void
+}
+
+export type SqlFixture = Awaited<ReturnType<typeof openSqlFixture>>
+
+export async function openSqlFixture(cluster: RunningCluster, sql: SqlOptions = {}) {
+  const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-sql-test-'))
+  const platform = createHeadlessPlatform({ dataDirectory, notice: null })
+  const app = await createApp({
+    platform,
+    sql,
+    logger: silentLogger,
+    isDemoAllowed: false,
+    printNotice: () => {},
+  })
+  const { services } = app
+  const address = {
+    ...PLAINTEXT,
+    bootstrapServers: cluster.bootstrap,
+    schemaRegistry: cluster.schemaRegistry ?? null,
+  }
+  const connect = async (name: string, guard: GuardMode) => {
+    const profile = { ...address, name, guard, color: 1, environment: 'development' } as const
+    return ConnectionId.parse((await services.connections.save(profile, CALL)).id)
+  }
+  const connectionId = await connect('Shop', 'open')
+  const client = new KafkaClient({
+    bootstrapServers: cluster.bootstrap.split(','),
+    clientId: 'test',
+    runtime: systemRuntime,
+  })
+  const producer = client.producer()
+  return {
+    services,
+    dataDirectory,
+    connectionId,
+    connect,
+    client,
+    createTopic: (name: string, partitionCount = 1) =>
+      services.topics.create(
+        { connectionId, name, partitionCount, replicationFactor: 1, configs: { 'retention.ms': '-1' } },
+        CALL,
+      ),
+    produce: (topic: string, records: readonly (string | Partial<ProducerRecord>)[]) =>
+      Promise.all(
+        records.map((record) =>
+          producer.send({
+            topic,
+            key: null,
+            value: null,
+            ...(typeof record === 'string' ? { value: Buffer.from(record) } : record),
+          }),
+        ),
+      ),
+    run: async (text: string, options: RunOptions = {}) => {
+      const { scope = 'all', parameters = {}, signal = CALL.signal } = options
+      for await (const item of services.sql.run({ connectionId, text, scope, parameters }, { signal })) {
+        if ('step' in item) options.onProgress?.(item)
+        else if (item.result !== null)
+          return {
+            ...item.result,
+            runId: item.id,
+            rows: await services.sql.rows({ runId: item.id, offset: 0 }, CALL),
+          }
+      }
+      throw new AppError('cancelled', 'The run has no result.')
+    },
+    close: async () => {
+      await producer.close()
+      await client.close()
+      await app.dispose()
+      fs.rmSync(dataDirectory, { recursive: true, force: true })
+    },
+  }
+}
