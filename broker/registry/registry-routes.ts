@@ -1,4 +1,5 @@
 /** The REST API of Confluent's registry. */
+
 import { z } from 'zod'
 import type { HttpRequest } from '../http/http-request.ts'
 import type { HttpRoute } from '../http/http-routes.ts'
@@ -6,13 +7,15 @@ import { problemText, type Registry } from './registry.ts'
 import { RegistryError, unknownSubject } from './registry-error.ts'
 import { describeSchema, isSet, page, reply, textReply } from './registry-reply.ts'
 import { SCHEMA_TYPES, SchemaInput, type StoredSchema } from './registry-types.ts'
-import { hasRuleOfType } from './schema-extras.ts'
+import { extrasAfterTagging, hasRuleOfType } from './schema-extras.ts'
 import { configRoutes, modeRoutes } from './settings-routes.ts'
 import { DEFAULT_CONTEXT, normalizeSubject, parseSubject } from './subject-name.ts'
+import { changeTags, findTags, TagRequest } from './tags/schema-tags.ts'
 
 export function registryRoutes(registry: Registry): readonly HttpRoute[] {
   return [
     ...subjectRoutes(registry),
+    tagRoute(registry),
     ...schemaRoutes(registry),
     ...compatibilityRoutes(registry),
     ...configRoutes(registry),
@@ -90,7 +93,9 @@ function subjectRoutes(registry: Registry): readonly HttpRoute[] {
       handle: async (request) => {
         const input = await readSchema(request)
         const options = { normalize: isSet(request, 'normalize'), withDeleted: isSet(request, 'deleted') }
-        return reply(describeSchema(registry.lookUp(subjectOf(registry, request), input, options)))
+        return reply(
+          describeAs(registry, request, registry.lookUp(subjectOf(registry, request), input, options)),
+        )
       },
     },
     {
@@ -143,7 +148,7 @@ function subjectRoutes(registry: Registry): readonly HttpRoute[] {
           await readSchema(request),
           options,
         )
-        return reply(describeSchema(stored))
+        return reply(describeAs(registry, request, stored))
       },
     },
     {
@@ -176,6 +181,28 @@ function subjectRoutes(registry: Registry): readonly HttpRoute[] {
       },
     },
   ]
+}
+
+/** Registers a copy of a version with other tags. */
+function tagRoute(registry: Registry): HttpRoute {
+  return {
+    method: 'POST',
+    path: '/subjects/{subject}/versions/{version}/tags',
+    handle: async (request) => {
+      const body = TagRequest.safeParse(await request.json())
+      if (!body.success) throw new RegistryError(42201, `Invalid tags: ${z.prettifyError(body.error)}`)
+      const stored = versionOf(registry, request)
+      const version = body.data.newVersion || registry.state.nextVersion(stored.subject)
+      const input = {
+        ...stored,
+        ...extrasAfterTagging(stored, body.data, version),
+        schema: changeTags(stored, body.data),
+        id: null,
+        version,
+      }
+      return reply(describeSchema(await registry.register(stored.subject, input, { normalize: false })))
+    },
+  }
 }
 
 function schemaRoutes(registry: Registry): readonly HttpRoute[] {
@@ -306,7 +333,12 @@ function compatibilityRoutes(registry: Registry): readonly HttpRoute[] {
 
 /** A schema in a response, with the text in the format that the client requests. */
 function describeAs(registry: Registry, request: HttpRequest, stored: StoredSchema) {
-  return { ...describeSchema(stored), schema: registry.textOf(stored, request.query.get('format')) }
+  const tags = request.query.getAll('findTags')
+  return {
+    ...describeSchema(stored),
+    schema: registry.textOf(stored, request.query.get('format')),
+    ...(tags.length === 0 ? {} : { schemaTags: findTags(stored, tags) }),
+  }
 }
 
 function versionOf(registry: Registry, request: HttpRequest): StoredSchema {

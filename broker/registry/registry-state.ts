@@ -88,6 +88,11 @@ export class RegistryState {
     for (const versions of this.#subjects.values()) yield* versions.values()
   }
 
+  /** The version of the next schema of a subject. */
+  nextVersion(subject: string): number {
+    return (this.versions(subject, { withDeleted: true }).at(-1)?.version ?? 0) + 1
+  }
+
   nextId(context: string): number {
     return (this.#lastIds.get(context) ?? 0) + 1
   }

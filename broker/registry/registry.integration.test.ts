@@ -303,3 +303,26 @@ describe('two registries of one cluster', () => {
     await client.close()
   })
 })
+
+describe('a new version', () => {
+  it('is created by a change of tags', async () => {
+    await call('POST', '/subjects/personal/versions', record([note]))
+    const tags = [{ schemaEntity: { entityPath: 'R.note', entityType: 'sr_field' }, tags: ['PII'] }]
+    const path = '/subjects/personal/versions/latest'
+    expect(await call('POST', `${path}/tags`, { tagsToAdd: tags })).toMatchObject({ version: 2 })
+    expect(await call('GET', `${path}?findTags=PII`)).toMatchObject({ schemaTags: tags })
+    expect(await call('POST', `${path}/tags`, { tagsToRemove: tags })).toMatchObject({
+      version: 3,
+      ...record([note]),
+    })
+    expect(await call('POST', `${path}/tags`, { tagsToAdd: 'PII' })).toMatchObject({ error_code: 42201 })
+  })
+
+  it('cannot overwrite an existing version', async () => {
+    const path = '/subjects/numbered/versions'
+    await call('POST', path, record([id]))
+    const next = record([id, optionalNote])
+    expect(await call('POST', path, { ...next, version: 1 })).toMatchObject({ error_code: 42201 })
+    expect(await call('POST', path, { ...next, version: 0 })).toMatchObject({ version: 2 })
+  })
+})

@@ -68,7 +68,11 @@ export class Registry {
           42205,
           `Subject ${subject} is not in import mode, so the request cannot set the id.`,
         )
+      const nextVersion = state.nextVersion(subject)
+      const version = input.version !== null && input.version > 0 ? input.version : nextVersion
       if (mode !== 'IMPORT') {
+        if (version !== nextVersion)
+          throw new RegistryError(42201, `The next version of ${subject} is ${nextVersion}, not ${version}.`)
         const compared = sameGroup(versions, input, config.compatibilityGroup ?? null)
         const problems = checkCompatibility(this.#comparison(config), sourceOf(input), {
           level: config.compatibilityLevel,
@@ -78,7 +82,7 @@ export class Registry {
       }
       const stored: StoredSchema = {
         subject,
-        version: input.version ?? (state.versions(subject, { withDeleted: true }).at(-1)?.version ?? 0) + 1,
+        version,
         id: this.#idFor(subject, { input, parsed }),
         schemaType: schemaTypeOf(input),
         references: input.references,
@@ -128,10 +132,13 @@ export class Registry {
     return found
   }
 
-  /** Returns the text of a schema. The format `serialized` is the descriptor of a Protobuf schema. */
+  /**
+   * Returns the text of a schema. The format `serialized` is the descriptor of a Protobuf schema. The format `resolved` is an
+   * Avro schema that contains its references.
+   */
   textOf(stored: StoredSchema, format: string | null): string {
-    const parsed = format === 'serialized' ? this.#parser.parse(stored) : null
-    return parsed?.serialized ?? stored.schema
+    if (format !== 'serialized' && format !== 'resolved') return stored.schema
+    return this.#parser.parse(stored)[format] ?? stored.schema
   }
 
   /** All versions with a schema id. @throws RegistryError 40403. */

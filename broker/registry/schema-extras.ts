@@ -1,7 +1,9 @@
 /** Metadata and rules of schemas: the settings of a subject can add defaults and overrides. */
+
 import { z } from 'zod'
 import { RegistryError } from './registry-error.ts'
 import type { RegistryConfig, SchemaInput } from './registry-types.ts'
+import type { TagRequest } from './tags/schema-tags.ts'
 
 type Section = Readonly<Record<string, unknown>>
 
@@ -18,6 +20,28 @@ export function withConfiguredExtras(input: SchemaInput, config: RegistryConfig)
   )
   checkRules(ruleSet)
   return { ...input, metadata, ruleSet }
+}
+
+/**
+ * Returns the metadata and rules after a change of tags. The metadata contains the version, so the schema differs from all
+ * older versions.
+ */
+export function extrasAfterTagging(
+  previous: Pick<SchemaInput, 'metadata' | 'ruleSet'>,
+  request: TagRequest,
+  version: number,
+): Pick<SchemaInput, 'metadata' | 'ruleSet'> {
+  const properties = { 'confluent:version': String(version) }
+  const ruleSet = merge(request.ruleSet ?? previous.ruleSet, request.rulesToMerge, mergeRules)
+  const removed = new Set<unknown>(request.rulesToRemove)
+  const sections = Object.entries(ruleSet ?? {}).map(([name, rules]) => [
+    name,
+    Array.isArray(rules) ? rules.filter((rule) => !removed.has(nameOf(rule))) : rules,
+  ])
+  return {
+    metadata: merge(request.metadata ?? previous.metadata, { properties }, mergeValues),
+    ruleSet: ruleSet && Object.fromEntries(sections),
+  }
 }
 
 function merge(

@@ -41,6 +41,11 @@ export function parseJsonNode(text: string): JsonNode {
   return node
 }
 
+/** Returns the value of a key. Undefined if the node is not an object with this key. */
+export function memberOf(node: JsonNode, key: string): JsonNode | undefined {
+  return node.kind === 'object' ? node.entries.findLast((entry) => entry.key === key)?.value : undefined
+}
+
 /**
  * Returns the place of a value for messages, for example `items[2].price`. Returns an empty text for the whole document.
  */

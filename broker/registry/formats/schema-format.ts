@@ -14,6 +14,8 @@ export interface ParsedSchema {
   readonly normalizedIdentity: string
   /** The text for clients that request `format=serialized`. Undefined if it is `text`. */
   readonly serialized?: string
+  /** The text for clients that request `format=resolved`. Undefined if it is `text`. */
+  readonly resolved?: string
 }
 
 /** A reason why data of the old schema cannot be read with the new schema. */

@@ -1,6 +1,8 @@
 /** Parses `.proto` files with protobufjs, and adds the types of their imports. */
+
 import protobuf from 'protobufjs'
 import { InvalidSchemaError, type ReferencedSchema } from '../schema-source.ts'
+import { BUILT_IN_IMPORTS } from './built-in-imports.ts'
 
 /** A parsed file with its own messages and enums; imported types are only in `root`. */
 export interface ProtoFile {
@@ -19,16 +21,15 @@ const PARSE_OPTIONS: protobuf.IParseOptions = { keepCase: true, alternateComment
 export function parseProtoFile(text: string, references: readonly ReferencedSchema[]): ProtoFile {
   const root = new protobuf.Root()
   const available = new Set(references.map(({ name }) => name))
-  try {
+  return asSchemaErrors('', () => {
     const imports = references.flatMap((reference) => parseInto(root, reference.text).imports ?? [])
     const before = new Set(typesIn(root))
     const parsed = parseInto(root, text)
     const types = typesIn(root).filter((type) => !before.has(type))
-    for (const name of new Set([...imports, ...(parsed.imports ?? [])])) {
-      const wellKnown = protobuf.common.get(name)
-      if (wellKnown?.nested !== undefined) root.addJSON(wellKnown.nested)
-      else if (!available.has(name)) throw new InvalidSchemaError(`The import ${name} has no reference.`)
-    }
+    const [missing] = addBuiltInImports(root, [...imports, ...(parsed.imports ?? [])], (path) =>
+      available.has(path),
+    )
+    if (missing !== undefined) throw new InvalidSchemaError(`The import ${missing} has no reference.`)
     root.resolveAll()
     const packageName = parsed.package ?? ''
     return {
@@ -37,9 +38,56 @@ export function parseProtoFile(text: string, references: readonly ReferencedSche
       isProto2: !/^\s*(syntax\s*=\s*["']proto3["']|edition\s*=)/m.test(text),
       types,
     }
+  })
+}
+
+/**
+ * Parses files that the user has selected, and returns their top-level types. An import refers to the file with the same
+ * name, in any folder. @throws InvalidSchemaError.
+ */
+export function parseProtoFiles(files: readonly ReferencedSchema[]): ProtoFile['types'] {
+  const root = new protobuf.Root()
+  const imports = files.flatMap(({ name, text }) =>
+    asSchemaErrors(`${name}: `, () => parseInto(root, text).imports ?? []),
+  )
+  const types = typesIn(root)
+  return asSchemaErrors('', () => {
+    const [missing] = addBuiltInImports(root, imports, (path) =>
+      files.some(({ name }) => name === path.split('/').at(-1)),
+    )
+    if (missing !== undefined) throw new InvalidSchemaError(`Add the imported file ${missing}.`)
+    root.resolveAll()
+    return types
+  })
+}
+
+/** Returns the imports that are neither provided nor built in. */
+function addBuiltInImports(
+  root: protobuf.Root,
+  paths: readonly string[],
+  isProvided: (path: string) => boolean,
+): readonly string[] {
+  const missing: string[] = []
+  for (const path of new Set(paths)) {
+    if (isProvided(path)) continue
+    const wellKnown = protobuf.common.get(path)?.nested
+    const text = BUILT_IN_IMPORTS.get(path)
+    if (wellKnown !== undefined) root.addJSON(wellKnown)
+    else if (text !== undefined) parseInto(root, text)
+    else missing.push(path)
+  }
+  return missing
+}
+
+/** protobufjs reports invalid schemas with plain errors. */
+function asSchemaErrors<Result>(prefix: string, parse: () => Result): Result {
+  try {
+    return parse()
   } catch (error) {
     if (error instanceof InvalidSchemaError) throw error
-    throw new InvalidSchemaError(error instanceof Error ? error.message : String(error), { cause: error })
+    throw new InvalidSchemaError(prefix + (error instanceof Error ? error.message : String(error)), {
+      cause: error,
+    })
   }
 }
 

@@ -1,7 +1,5 @@
 /** Finds messages and fields in the text of a `.proto` file. */
-
-/** Comments, strings, names, numbers and single characters. */
-const TOKENS = /\/\/[^\n]*|\/\*[\s\S]*?\*\/|"(?:[^"\\]|\\.)*"|'(?:[^'\\]|\\.)*'|[\w.]+|[^\s]/g
+import { type ProtoToken, protoTokens } from '#broker/serde/protobuf/proto-tokens'
 
 /**
  * Returns the offset of a message or field. `path` has the names of the messages, and the number of the field or the name
@@ -12,10 +10,8 @@ export function findProtobufPlace(text: string, path: string): number | null {
   const messages = outer.reverse()
   /** The names of the open blocks. Null for blocks that do not contain a message of the path, such as a oneof. */
   const open: (string | null)[] = []
-  let statement: { readonly text: string; readonly offset: number }[] = []
-  for (const match of text.matchAll(TOKENS)) {
-    const [token] = match
-    if (token.startsWith('//') || token.startsWith('/*')) continue
+  let statement: ProtoToken[] = []
+  for (const { text: token, offset } of protoTokens(text)) {
     if (token === '}') open.pop()
     else if (token === '{' || token === ';') {
       const isHere = open.filter((name) => name !== null).join('/') === messages.join('/')
@@ -25,16 +21,13 @@ export function findProtobufPlace(text: string, path: string): number | null {
       if (token === '{') open.push(keyword?.text === 'message' ? (name?.text ?? null) : null)
     }
     if (token === '{' || token === ';' || token === '}') statement = []
-    else statement.push({ text: token, offset: match.index })
+    else statement.push({ text: token, offset })
   }
   return null
 }
 
 /** Finds `message NAME`, `oneof NAME` or `TYPE NAME = NUMBER`. */
-function findInStatement(
-  statement: readonly { readonly text: string; readonly offset: number }[],
-  wanted: string,
-): number | null {
+function findInStatement(statement: readonly ProtoToken[], wanted: string): number | null {
   const [keyword, name] = statement
   if ((keyword?.text === 'message' || keyword?.text === 'oneof') && name?.text === wanted) return name.offset
   const equals = statement.findIndex(({ text }) => text === '=')

@@ -5,6 +5,7 @@ import { type NamedTypes, parseAvroType } from '../../../serde/avro/parse-avro.t
 import { compactJson, parseExactJson, sortedJson } from '../../../serde/exact-json.ts'
 import type { ParsedSchema, SchemaFormat } from '../schema-format.ts'
 import { findReadProblems } from './avro-compatibility.ts'
+import { resolveReferences } from './resolve-references.ts'
 
 export interface AvroSchema extends ParsedSchema {
   readonly root: AvroType
@@ -20,7 +21,15 @@ export const avroFormat: SchemaFormat<AvroSchema> = {
     const schema = parseExactJson(json)
     const root = parseAvroType(schema, known)
     const stored = compactJson(json)
-    return { text: stored, identity: stored, normalizedIdentity: sortedJson(schema), root }
+    return {
+      text: stored,
+      identity: stored,
+      normalizedIdentity: sortedJson(schema),
+      root,
+      get resolved() {
+        return resolveReferences(stored, references)
+      },
+    }
   },
   findIncompatibilities: (previous, next) => findReadProblems(next.root, previous.root),
 }

@@ -1,0 +1,37 @@
+import { type JsonNode, memberOf, parseJsonNode } from '../../../serde/json-node.ts'
+import type { ReferencedSchema } from '../../../serde/schema-source.ts'
+import { applyEdits, type TextEdit } from '../../text-edit.ts'
+import { avroOutline, namespaceOf } from './avro-outline.ts'
+
+/** Returns an Avro schema that needs no references (`format=resolved`). It defines each type at its first use. */
+export function resolveReferences(schema: string, references: readonly ReferencedSchema[]): string {
+  const definitions = new Map<string, string>()
+  for (const { text } of references)
+    for (const { role, fullName, node } of avroOutline(parseJsonNode(text)))
+      if (role !== 'use' && role !== 'field') definitions.set(fullName, withNamespace(text, node, fullName))
+  const defined = new Set<string>()
+  const resolve = (text: string): string => {
+    const edits: TextEdit[] = []
+    for (const { role, fullName, node } of avroOutline(parseJsonNode(text))) {
+      const { start, end } = node
+      if (role === 'field' || start < (edits.at(-1)?.end ?? 0)) continue
+      if (role === 'use') {
+        // A short name can also refer to a type without a namespace.
+        const isKnown = defined.has(fullName) || definitions.has(fullName)
+        const name = isKnown || node.kind !== 'string' ? fullName : node.value
+        const definition = definitions.get(name)
+        if (definition !== undefined && !defined.has(name))
+          edits.push({ start, end, text: resolve(definition) })
+      } else if (defined.has(fullName)) edits.push({ start, end, text: JSON.stringify(fullName) })
+      else defined.add(fullName)
+    }
+    return applyEdits(text, edits)
+  }
+  return resolve(schema)
+}
+
+/** Without its own namespace, a definition would inherit the namespace of the schema that uses it. */
+function withNamespace(text: string, node: JsonNode, fullName: string): string {
+  const namespace = memberOf(node, 'namespace') === undefined ? `,"namespace":"${namespaceOf(fullName)}"` : ''
+  return `${text.slice(node.start, node.end - 1)}${namespace}}`
+}

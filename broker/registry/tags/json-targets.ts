@@ -1,0 +1,44 @@
+/** Finds the records and fields of Avro and JSON schemas. */
+import { type JsonNode, memberOf, parseJsonNode } from '../../serde/json-node.ts'
+import { avroOutline } from '../formats/avro/avro-outline.ts'
+import { jsonTags, type TagTarget } from './tag-target.ts'
+
+/** Paths are full names, such as `shop.Order` and `shop.Order.total`. */
+export function avroTargets(text: string): readonly TagTarget[] {
+  return [...avroOutline(parseJsonNode(text))].flatMap(({ role, fullName, node }): TagTarget[] =>
+    node.kind === 'object' && (role === 'record' || role === 'field')
+      ? [{ entityPath: fullName, entityType: `sr_${role}`, ...jsonTags(node) }]
+      : [],
+  )
+}
+
+/** Paths contain the types and the names of the properties, such as `object.items.array.object.price`. */
+export function jsonSchemaTargets(text: string): readonly TagTarget[] {
+  return [...targetsIn(parseJsonNode(text), '')]
+}
+
+function* targetsIn(node: JsonNode, prefix: string): Generator<TagTarget> {
+  if (node.kind !== 'object') return
+  const properties = memberOf(node, 'properties')
+  if (properties?.kind === 'object') {
+    yield { entityPath: `${prefix}object`, entityType: 'sr_record', ...jsonTags(node) }
+    for (const { key, value } of properties.entries) {
+      const entityPath = `${prefix}object.${key}`
+      if (value.kind === 'object') yield { entityPath, entityType: 'sr_field', ...jsonTags(value) }
+      yield* targetsIn(value, `${entityPath}.`)
+    }
+  }
+  for (const { key, value } of node.entries)
+    for (const [step, schema] of subschemas(key, value)) yield* targetsIn(schema, `${prefix}${step}.`)
+}
+
+function subschemas(keyword: string, node: JsonNode): readonly (readonly [string, JsonNode])[] {
+  if (keyword === 'items') return [['array', node]]
+  if (keyword === 'not') return [[keyword, node]]
+  if (['if', 'then', 'else'].includes(keyword)) return [[`conditional.${keyword}`, node]]
+  if (['allOf', 'anyOf', 'oneOf'].includes(keyword) && node.kind === 'array')
+    return node.items.map((item, index) => [`${keyword.toLowerCase()}.${index}`, item])
+  if (['definitions', '$defs'].includes(keyword) && node.kind === 'object')
+    return node.entries.map(({ key, value }) => [`${keyword}.${key}`, value])
+  return []
+}

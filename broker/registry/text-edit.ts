@@ -1,0 +1,13 @@
+/** Replaces the characters from `start` to before `end`. */
+export interface TextEdit {
+  readonly start: number
+  readonly end: number
+  readonly text: string
+}
+
+/** Applies edits that do not overlap. All positions refer to the original text. */
+export function applyEdits(text: string, edits: readonly TextEdit[]): string {
+  const sorted = edits.toSorted((a, b) => a.start - b.start || a.end - b.end)
+  const parts = sorted.map((edit, index) => text.slice(sorted[index - 1]?.end ?? 0, edit.start) + edit.text)
+  return parts.join('') + text.slice(sorted.at(-1)?.end ?? 0)
+}

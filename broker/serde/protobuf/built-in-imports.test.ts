@@ -1,0 +1,15 @@
+import { expect, it } from 'vitest'
+import { BUILT_IN_IMPORTS } from './built-in-imports.ts'
+import { openProtobufCodec } from './protobuf-codec.ts'
+
+it('decodes a schema with the imports of Kafka Connect, without references', () => {
+  const text = `syntax = "proto3"; ${[...BUILT_IN_IMPORTS.keys()].map((path) => `import "${path}";`).join(' ')}
+    extend google.protobuf.FieldOptions { string unit = 50000; }
+    message Row {
+      confluent.type.Decimal price = 1 [(confluent.field_meta) = { params: [{ key: "scale", value: "2" }] }];
+      google.type.Date day = 2 [(unit) = "day"];
+    }`
+  const codec = openProtobufCodec({ type: 'PROTOBUF', text, references: [] }, {})
+  const payload = Buffer.from([0, 0x0a, 2, 0x18, 2, 0x12, 2, 0x10, 12])
+  expect(JSON.parse(codec.decode(payload))).toMatchObject({ price: { scale: 2 }, day: { month: 12 } })
+})
