@@ -1,6 +1,8 @@
 /** Reading records: scans, live tail and single records for the message browser. */
+
 import { z } from 'zod'
 import { mutation, query, stream } from './define.ts'
+import { ProtoSchema } from './proto-schema.ts'
 import { SchemaType } from './schemas.ts'
 import { ConnectionId, GroupId, Int64, Offset, PartitionIndex, RecordTimestamp, SizeBytes } from './values.ts'
 
@@ -27,17 +29,9 @@ export type PayloadKind = z.infer<typeof PayloadKind>
  * How the bytes of a key or value are decoded. `auto` detects JSON, text and binary data. Numbers have the format of
  * the serializers of the Java client. A `uuid` has 16 bytes.
  */
-export const PayloadFormat = z.enum([
-  'auto',
-  'text',
-  'hex',
-  'int16',
-  'int32',
-  'int64',
-  'float32',
-  'float64',
-  'uuid',
-])
+export const PayloadFormat = z
+  .enum(['auto', 'text', 'hex', 'int16', 'int32', 'int64', 'float32', 'float64', 'uuid'])
+  .or(ProtoSchema)
 export type PayloadFormat = z.infer<typeof PayloadFormat>
 
 export const PayloadFormats = z.object({ key: PayloadFormat, value: PayloadFormat })
@@ -95,6 +89,8 @@ export const Payload = z.object({
   undecodedReason: z.string().nullable(),
   /** For payloads with a schema. `text` is the JSON text of the decoded payload; `base64` has the original bytes. */
   schema: PayloadSchema.optional(),
+  /** The `.proto` files with which `text` was decoded. */
+  protoSchema: ProtoSchema.optional(),
   /** True if `text` and `base64` contain only the beginning of a large value. `readValue` returns the whole value. */
   isPartial: z.boolean().optional(),
 })

@@ -1,6 +1,8 @@
 /** Producing records. */
+
 import { z } from 'zod'
 import { mutation, query, stream } from './define.ts'
+import { ProtoSchema } from './proto-schema.ts'
 import {
   Confirmation,
   ConnectionId,
@@ -13,12 +15,14 @@ import {
 } from './values.ts'
 
 /** The schema with which a JSON text is encoded. */
-export const EncodingSchema = z.object({
-  /** The id in the registry. */
-  id: z.number().int(),
-  /** The full name of a Protobuf message; null for the first message, and for other formats. */
-  message: z.string().max(4_096).nullable(),
-})
+export const EncodingSchema = z
+  .object({
+    /** The id in the registry. */
+    id: z.number().int(),
+    /** The full name of a Protobuf message; null for the first message, and for other formats. */
+    message: z.string().max(4_096).nullable(),
+  })
+  .or(ProtoSchema)
 export type EncodingSchema = z.infer<typeof EncodingSchema>
 
 /** The key, value or header to produce: null, empty, text, or bytes. Without a schema, the text is sent as UTF-8. */

@@ -8,6 +8,8 @@ export interface TextSchema {
   readonly $ref?: string
   readonly type?: string | readonly string[]
   readonly description?: string
+  /** For example `date-time` or `uuid`. Forms use it to offer a value. */
+  readonly format?: string
   readonly enum?: readonly JsonValue[]
   readonly const?: JsonValue
   readonly default?: JsonValue

@@ -9,3 +9,19 @@ const PICTURES = process.env['LOUPE_SCREENSHOTS']
 export async function saveScreenshot(page: Page, name: string): Promise<void> {
   if (PICTURES !== undefined) await page.screenshot({ path: path.join(PICTURES, `${name}.png`) })
 }
+
+/** Like `saveScreenshot`, in both themes and in a large and a small window. */
+export async function saveScreenshots(page: Page, name: string): Promise<void> {
+  if (PICTURES === undefined) return
+  for (const size of [
+    { width: 1680, height: 1050 },
+    { width: 1280, height: 800 },
+  ]) {
+    await page.setViewportSize(size)
+    for (const colorScheme of ['dark', 'light'] as const) {
+      await page.emulateMedia({ colorScheme, reducedMotion: 'reduce' })
+      await page.waitForTimeout(500) // charts and editors adapt to the size
+      await saveScreenshot(page, `${name}-${size.width}-${colorScheme}`)
+    }
+  }
+}

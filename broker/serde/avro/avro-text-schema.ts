@@ -34,7 +34,7 @@ function describe(type: AvroType, definitions: Record<string, TextSchema>): Text
       return { type: 'number', description: type.kind }
     case 'string':
       return type.logical?.name === 'uuid'
-        ? { type: 'string', description: 'UUID', examples: [EXAMPLE_UUID] }
+        ? { type: 'string', format: 'uuid', description: 'UUID', examples: [EXAMPLE_UUID] }
         : { type: 'string' }
     case 'bytes':
     case 'fixed':
@@ -96,10 +96,22 @@ const TIME_NAMES = {
   local: 'timestamp without a time zone',
 } as const
 
+const TIME_FORMATS = {
+  date: 'date',
+  time: 'time-local',
+  timestamp: 'date-time',
+  local: 'date-time-local',
+} as const
+
 function describeTime(time: TimeType): TextSchema {
   const value = time.kind === 'date' ? EXAMPLE_SECONDS / 86_400 : time.kind === 'time' ? 0 : EXAMPLE_SECONDS
   const example = formatTime(value * (time.kind === 'date' ? 1 : 10 ** time.digits), time)
-  return { type: ['string', 'integer'], description: TIME_NAMES[time.kind], examples: [example] }
+  return {
+    type: ['string', 'integer'],
+    format: TIME_FORMATS[time.kind],
+    description: TIME_NAMES[time.kind],
+    examples: [example],
+  }
 }
 
 function describeBytes(type: PrimitiveType | FixedType): TextSchema {
@@ -107,7 +119,8 @@ function describeBytes(type: PrimitiveType | FixedType): TextSchema {
   const sizeBytes = type.kind === 'fixed' ? type.sizeBytes : 0
   if (logical?.name === 'decimal')
     return { type: 'number', description: `decimal(${logical.precision}, ${logical.scale})` }
-  if (logical?.name === 'uuid') return { type: 'string', description: 'UUID', examples: [EXAMPLE_UUID] }
+  if (logical?.name === 'uuid')
+    return { type: 'string', format: 'uuid', description: 'UUID', examples: [EXAMPLE_UUID] }
   if (logical?.name === 'duration') return { type: 'string', description: 'duration', examples: ['P0M1DT0S'] }
   return {
     type: 'string',

@@ -1,13 +1,15 @@
 /** Converts Protobuf messages to ProtoJSON, the JSON format of Protobuf. 64-bit integers are strings in this format. */
+
 import protobuf from 'protobufjs'
 import protojson from 'protobufjs/ext/protojson.js'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { type JsonNode, parseJsonNode } from '../json-node.ts'
 import { PayloadError } from '../payload-error.ts'
 import type { CodecOptions, SchemaCodec, SchemaText } from '../schema-codec.ts'
+import type { ReferencedSchema } from '../schema-source.ts'
 import { completeMessage, isWellKnown } from './complete-message.ts'
 import { allMessages, messageIndexBytes, readMessageType } from './message-indexes.ts'
-import { type ProtoFile, parseProtoFile } from './parse-protobuf.ts'
+import { type ProtoFile, parseProtoFile, parseProtoFiles } from './parse-protobuf.ts'
 import { isExtension, messagesUsedBy, protobufNames } from './protobuf-names.ts'
 import { protobufTextSchema } from './protobuf-text-schema.ts'
 
@@ -44,6 +46,25 @@ export function openProtobufCodec({ text, references }: SchemaText, options: Cod
 }
 
 /**
+ * Returns the codec for payloads without a registry. They contain one message, without a schema id and message indexes.
+ * If `message` is null, uses the first message. @throws InvalidSchemaError; PayloadError for an unknown message.
+ */
+export function openPlainProtobufCodec(
+  files: readonly ReferencedSchema[],
+  message: string | null,
+): SchemaCodec {
+  const types = parseProtoFiles(files)
+  const type = findMessage({ types }, message ?? undefined)
+  return {
+    decode: (bytes) => asPayloadErrors(() => messageText(type, bytes)),
+    encode: (json) => Buffer.from(encodeMessage(type, parseJsonNode(json))),
+    describeText: () => protobufTextSchema(type),
+    names: () => protobufNames([type]),
+    messages: allMessages(types).map(nameOf),
+  }
+}
+
+/**
  * Returns the message and its position in the payload. Some JavaScript clients, such as kafkajs, write the first message
  * without indexes. Such a payload is accepted if its start is not a valid index, and if it matches the first message.
  */
@@ -68,7 +89,7 @@ function nameOf({ fullName }: protobuf.Type): string {
 }
 
 /** @throws PayloadError. */
-function findMessage(file: ProtoFile, name: string | undefined): protobuf.Type {
+function findMessage(file: Pick<ProtoFile, 'types'>, name: string | undefined): protobuf.Type {
   const messages = allMessages(file.types)
   const type = name === undefined ? messages[0] : messages.find((message) => nameOf(message) === name)
   if (type !== undefined) return type

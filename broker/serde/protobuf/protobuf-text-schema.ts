@@ -11,7 +11,12 @@ const WHOLE_NUMBER: TextSchema = { type: ['string', 'integer'], examples: ['0'] 
 
 /** Messages with their own JSON format. */
 const WELL_KNOWN: Readonly<Record<string, TextSchema>> = {
-  Timestamp: { type: 'string', description: 'timestamp', examples: ['2026-01-01T00:00:00Z'] },
+  Timestamp: {
+    type: 'string',
+    format: 'date-time',
+    description: 'timestamp',
+    examples: ['2026-01-01T00:00:00Z'],
+  },
   Duration: { type: 'string', description: 'duration in seconds', examples: ['1.5s'] },
   FieldMask: { type: 'string', description: 'names of fields, separated by commas' },
   Empty: { type: 'object', properties: {} },

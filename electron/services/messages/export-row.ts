@@ -37,5 +37,9 @@ function wholePayload(
   if (decoded !== null && 'text' in decoded) return { ...whole, kind: 'json', text: decoded.text }
   const text = format === 'auto' ? decodeStart(bytes, bytes.length) : decodeAs(bytes, format)
   if (text === null) return { ...whole, kind: 'binary', text: bytes.toString('base64') }
-  return { ...whole, kind: format === 'auto' && isJson(text) ? 'json' : 'text', text }
+  return {
+    ...whole,
+    kind: typeof format === 'object' || (format === 'auto' && isJson(text)) ? 'json' : 'text',
+    text,
+  }
 }

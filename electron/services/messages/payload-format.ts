@@ -1,8 +1,10 @@
 /** Decodes keys and values with the format that the user selected, such as the serializers of the Java client. */
+
 import type { Decoder } from '#broker/serde/decoder'
 import { shortestFloat } from '#broker/serde/shortest-float'
 import { textDecoder } from '#broker/serde/text-decoder'
 import type { PayloadFormat } from '#contract/messages'
+import { decodeProtobuf } from './decode-protobuf.ts'
 
 interface FixedFormat {
   readonly sizeBytes: number
@@ -10,20 +12,25 @@ interface FixedFormat {
 }
 
 /** The Java client writes numbers with the most significant byte first. */
-const FIXED_FORMATS: Readonly<Record<Exclude<PayloadFormat, 'auto' | 'text' | 'hex'>, FixedFormat>> = {
-  int16: { sizeBytes: 2, read: (bytes) => String(bytes.readInt16BE()) },
-  int32: { sizeBytes: 4, read: (bytes) => String(bytes.readInt32BE()) },
-  int64: { sizeBytes: 8, read: (bytes) => String(bytes.readBigInt64BE()) },
-  float32: { sizeBytes: 4, read: (bytes) => shortestFloat(bytes.readFloatBE()) },
-  float64: { sizeBytes: 8, read: (bytes) => String(bytes.readDoubleBE()) },
-  uuid: {
-    sizeBytes: 16,
-    read: (bytes) => bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-'),
-  },
-}
+const FIXED_FORMATS: Readonly<Record<Exclude<PayloadFormat, 'auto' | 'text' | 'hex' | object>, FixedFormat>> =
+  {
+    int16: { sizeBytes: 2, read: (bytes) => String(bytes.readInt16BE()) },
+    int32: { sizeBytes: 4, read: (bytes) => String(bytes.readInt32BE()) },
+    int64: { sizeBytes: 8, read: (bytes) => String(bytes.readBigInt64BE()) },
+    float32: { sizeBytes: 4, read: (bytes) => shortestFloat(bytes.readFloatBE()) },
+    float64: { sizeBytes: 8, read: (bytes) => String(bytes.readDoubleBE()) },
+    uuid: {
+      sizeBytes: 16,
+      read: (bytes) => bytes.toString('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-'),
+    },
+  }
 
 /** Returns the payload as text, or null if it is binary or does not have this format. */
 export function decodeAs(bytes: Buffer, format: Exclude<PayloadFormat, 'auto'>): string | null {
+  if (typeof format === 'object') {
+    const result = decodeProtobuf(bytes, format)
+    return result.isDecoded ? result.text : null
+  }
   if (format === 'hex') return null
   if (format === 'text') return bytes.toString('utf8')
   const { sizeBytes, read } = FIXED_FORMATS[format]
@@ -38,6 +45,8 @@ export function hexText(bytes: Buffer): string {
 /** Returns the decoder for complete payloads. */
 export function decoderFor(format: PayloadFormat): Decoder {
   if (format === 'auto') return textDecoder
+  if (typeof format === 'object')
+    return { name: 'Protobuf', decode: async (bytes) => decodeProtobuf(bytes, format) }
   return {
     name: format,
     decode: async (bytes) => {

@@ -1,4 +1,5 @@
 /** Converts payloads for the page: null, empty, JSON, text or binary. */
+
 import type { Decoder, PayloadSource } from '#broker/serde/decoder'
 import { decodeStart, isJson } from '#broker/serde/text-decoder'
 import {
@@ -10,6 +11,7 @@ import {
   type ValuePart,
 } from '#contract/messages'
 import type { SchemaText } from '../schema-payload.ts'
+import { decodeProtobuf } from './decode-protobuf.ts'
 import { decodeAs, hexText } from './payload-format.ts'
 
 /** Number of bytes that are decoded for a preview. A character has at most four bytes. */
@@ -26,15 +28,22 @@ export function previewOf(
 ): PayloadPreview {
   if (bytes === null) return { kind: 'null', sizeBytes: -1, text: '', isTruncated: false }
   if (bytes.length === 0) return { kind: 'empty', sizeBytes: 0, text: '', isTruncated: false }
-  if (decoded === null) return plainPreview(bytes, format)
-  if ('reason' in decoded)
-    return { ...plainPreview(bytes, format), schemaKey: decoded.key, undecodedReason: decoded.reason }
+  if (decoded !== null) return { ...decodedPreview(bytes, decoded), schemaKey: decoded.key }
+  return typeof format === 'object'
+    ? decodedPreview(bytes, decodeProtobuf(bytes, format))
+    : plainPreview(bytes, format)
+}
+
+function decodedPreview(
+  bytes: Buffer,
+  decoded: { readonly text: string } | { readonly reason: string },
+): PayloadPreview {
+  if ('reason' in decoded) return { ...plainPreview(bytes, 'auto'), undecodedReason: decoded.reason }
   return {
     kind: 'json',
     sizeBytes: bytes.length,
     text: decoded.text.slice(0, PREVIEW_CHARACTERS),
     isTruncated: decoded.text.length > PREVIEW_CHARACTERS,
-    schemaKey: decoded.key,
   }
 }
 

@@ -38,8 +38,11 @@ export async function readPayloads(
     const bytes = bytesOf(part)
     const text = decoded.textOf(part)
     const decodable = decoded.partOf(part)
-    if (bytes === null || text === null || decodable === null)
-      return payloadOf(bytes, decoderFor(formats[part]), { topic, part })
+    if (bytes === null || text === null || decodable === null) {
+      const format = formats[part]
+      const payload = await payloadOf(bytes, decoderFor(format), { topic, part })
+      return typeof format === 'object' ? { ...payload, protoSchema: format } : payload
+    }
     return {
       sizeBytes: bytes.length,
       base64: bytes.toString('base64'),
@@ -52,7 +55,8 @@ export async function readPayloads(
   const start = async (part: PayloadPart): Promise<Payload> => {
     const bytes = bytesOf(part)
     if (bytes === null || bytes.length <= MAX_WHOLE_VALUE_BYTES) return whole(part)
-    if (decoded.textOf(part) === null) return startOfValue(bytes, formats[part])
+    if (decoded.textOf(part) === null && typeof formats[part] === 'string')
+      return startOfValue(bytes, formats[part])
     const payload = await whole(part)
     return {
       ...payload,

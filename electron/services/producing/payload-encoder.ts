@@ -3,6 +3,7 @@
 import { parseJsonNode, pathTo } from '#broker/serde/json-node'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { PayloadError } from '#broker/serde/payload-error'
+import { openPlainProtobufCodec } from '#broker/serde/protobuf/protobuf-codec'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
 import { InvalidSchemaError } from '#broker/serde/schema-source'
@@ -37,7 +38,8 @@ export async function openPayloadEncoder(
       case 'text': {
         const codec = input.schema && codecs.get(JSON.stringify(input.schema))
         if (input.schema === undefined || codec === undefined) return Buffer.from(input.text, 'utf8')
-        return withSchemaFrame(input.schema.id, encodeText(codec, input.text))
+        const payload = encodeText(codec, input.text)
+        return 'id' in input.schema ? withSchemaFrame(input.schema.id, payload) : payload
       }
     }
   }
@@ -45,16 +47,19 @@ export async function openPayloadEncoder(
 
 /** @throws AppError unsupported, not-found, invalid-input; the errors of `RegistryClient.schema`. */
 export async function openCodec(
-  { id, message }: EncodingSchema,
+  encoding: EncodingSchema,
   schemas: SchemaDecoders | null,
 ): Promise<SchemaCodec> {
-  if (schemas === null) throw new AppError('unsupported', 'The connection has no schema registry.')
-  const schema = await schemas.registry.schema(id)
+  const { message } = encoding
   try {
+    if ('files' in encoding) return openPlainProtobufCodec(encoding.files, message)
+    if (schemas === null) throw new AppError('unsupported', 'The connection has no schema registry.')
+    const schema = await schemas.registry.schema(encoding.id)
     return openSchemaCodec(schema, message === null ? {} : { message })
   } catch (error) {
     if (!(error instanceof InvalidSchemaError || error instanceof PayloadError)) throw error
-    throw new AppError('invalid-input', `Schema ${id} cannot be used. ${error.message}`, { cause: error })
+    const name = 'id' in encoding ? `Schema ${encoding.id}` : 'The .proto files'
+    throw new AppError('invalid-input', `${name} cannot be used. ${error.message}`, { cause: error })
   }
 }
 

@@ -86,7 +86,7 @@ export class ProducingService implements Producing {
   readonly checkText: Producing['checkText'] = async ({ connectionId, schema, text }) => {
     const result = tryEncode(await openCodec(schema, this.#schemas(connectionId)), text)
     return Buffer.isBuffer(result)
-      ? { sizeBytes: result.length + SCHEMA_ID_BYTES, problem: null }
+      ? { sizeBytes: result.length + ('id' in schema ? SCHEMA_ID_BYTES : 0), problem: null }
       : { sizeBytes: null, problem: result }
   }
 

@@ -1,4 +1,5 @@
-import { AUTOMATIC_FORMATS } from '#contract/messages'
+import { useState } from 'react'
+import { AUTOMATIC_FORMATS, type PayloadFormat } from '#contract/messages'
 import { PartitionPicker } from '../../domain/partition-picker.tsx'
 import { formatPartitions, parsePartitions } from '../../domain/partition-picker-text.ts'
 import { Button } from '../../ui/button.tsx'
@@ -7,10 +8,14 @@ import { Segmented } from '../../ui/segmented.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { Switch } from '../../ui/text-field.tsx'
 import { FORMAT_OPTIONS, type TopicFormats } from './payload-formats.ts'
+import { ProtoDialog } from './proto-dialog.tsx'
 import { DEFAULT_VIEW, type MessagesView } from './view.ts'
 
 const OPTIONS = ['order', 'partitions', 'hasUncommitted', 'keyPartitioner'] as const
 type Options = Pick<MessagesView, (typeof OPTIONS)[number]>
+
+const PARTS = ['key', 'value'] as const
+type Part = (typeof PARTS)[number]
 
 const PARTITIONERS = [
   { value: 'auto', label: 'Detect from the records' },
@@ -32,70 +37,107 @@ export function OptionsButton(props: OptionsButtonProps) {
   const changedOptions = OPTIONS.filter((name) => view[name] !== DEFAULT_VIEW[name])
   const changedCount = changedOptions.length + changedFormats.length
   const label = changedCount === 0 ? 'Options' : `Options ${changedCount}`
+  const [protoPart, setProtoPart] = useState<Part | null>(null)
   return (
-    <PopoverButton label={label} name="Options" width={300}>
-      {() => (
-        <div className="options-panel">
-          <OptionRow label="Order">
-            <Segmented
-              label="Order"
-              value={view.order}
-              options={[
-                { value: 'newest', label: 'Newest first' },
-                { value: 'oldest', label: 'Oldest first' },
-              ]}
-              onChange={(order) => onChange({ order })}
+    <>
+      <PopoverButton label={label} name="Options" width={300}>
+        {(close) => (
+          <div className="options-panel">
+            <OptionRow label="Order">
+              <Segmented
+                label="Order"
+                value={view.order}
+                options={[
+                  { value: 'newest', label: 'Newest first' },
+                  { value: 'oldest', label: 'Oldest first' },
+                ]}
+                onChange={(order) => onChange({ order })}
+              />
+            </OptionRow>
+            <OptionRow label="Partitions">
+              <PartitionPicker
+                partitionCount={partitionCount}
+                selected={parsePartitions(view.partitions, partitionCount) ?? []}
+                onChange={(partitions) => onChange({ partitions: formatPartitions(partitions) })}
+              />
+            </OptionRow>
+            <div className="options-formats">
+              {PARTS.map((part) => (
+                <FormatField
+                  key={part}
+                  part={part}
+                  format={formats[part]}
+                  onChange={(format) => setFormats({ ...formats, [part]: format })}
+                  onChooseFiles={() => {
+                    close()
+                    setProtoPart(part)
+                  }}
+                />
+              ))}
+            </div>
+            <Switch
+              label="Show uncommitted records"
+              help="Includes records of open and aborted transactions."
+              isChecked={view.hasUncommitted}
+              onChange={(hasUncommitted) => onChange({ hasUncommitted })}
             />
-          </OptionRow>
-          <OptionRow label="Partitions">
-            <PartitionPicker
-              partitionCount={partitionCount}
-              selected={parsePartitions(view.partitions, partitionCount) ?? []}
-              onChange={(partitions) => onChange({ partitions: formatPartitions(partitions) })}
-            />
-          </OptionRow>
-          <div className="options-formats">
             <SelectField
-              label="Decode keys as"
-              value={formats.key}
-              options={FORMAT_OPTIONS}
-              onChange={(key) => setFormats({ ...formats, key })}
+              label="Partition of a key"
+              help="The filter key = c-1 reads only the partition of this key."
+              value={view.keyPartitioner}
+              options={PARTITIONERS}
+              onChange={(keyPartitioner) => onChange({ keyPartitioner })}
             />
-            <SelectField
-              label="Decode values as"
-              value={formats.value}
-              options={FORMAT_OPTIONS}
-              onChange={(value) => setFormats({ ...formats, value })}
-            />
+            {changedCount > 0 && (
+              <Button
+                isSmall
+                variant="quiet"
+                onClick={() => {
+                  onChange(Object.fromEntries(OPTIONS.map((name) => [name, DEFAULT_VIEW[name]])))
+                  setFormats(AUTOMATIC_FORMATS)
+                }}
+              >
+                Reset options
+              </Button>
+            )}
           </div>
-          <Switch
-            label="Show uncommitted records"
-            help="Includes records of open and aborted transactions."
-            isChecked={view.hasUncommitted}
-            onChange={(hasUncommitted) => onChange({ hasUncommitted })}
-          />
-          <SelectField
-            label="Partition of a key"
-            help="The filter key = c-1 reads only the partition of this key."
-            value={view.keyPartitioner}
-            options={PARTITIONERS}
-            onChange={(keyPartitioner) => onChange({ keyPartitioner })}
-          />
-          {changedCount > 0 && (
-            <Button
-              isSmall
-              variant="quiet"
-              onClick={() => {
-                onChange(Object.fromEntries(OPTIONS.map((name) => [name, DEFAULT_VIEW[name]])))
-                setFormats(AUTOMATIC_FORMATS)
-              }}
-            >
-              Reset options
-            </Button>
-          )}
-        </div>
+        )}
+      </PopoverButton>
+      {protoPart !== null && (
+        <ProtoDialog
+          part={protoPart}
+          format={formats[protoPart]}
+          onChange={(format) => setFormats({ ...formats, [protoPart]: format })}
+          onClose={() => setProtoPart(null)}
+        />
       )}
-    </PopoverButton>
+    </>
+  )
+}
+
+interface FormatFieldProps {
+  readonly part: Part
+  readonly format: PayloadFormat
+  readonly onChange: (format: PayloadFormat) => void
+  readonly onChooseFiles: () => void
+}
+
+function FormatField({ part, format, onChange, onChooseFiles }: FormatFieldProps) {
+  const isProtobuf = typeof format === 'object'
+  return (
+    <div>
+      <SelectField
+        label={`Decode ${part}s as`}
+        value={isProtobuf ? 'protobuf' : format}
+        options={FORMAT_OPTIONS}
+        onChange={(next) => (next === 'protobuf' ? onChooseFiles() : onChange(next))}
+      />
+      {isProtobuf && (
+        <Button isSmall variant="quiet" onClick={onChooseFiles}>
+          Change files…
+        </Button>
+      )}
+    </div>
   )
 }
 

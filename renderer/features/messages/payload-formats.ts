@@ -4,7 +4,10 @@ import { AUTOMATIC_FORMATS, type PayloadFormat, PayloadFormats } from '#contract
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { readStored, writeStored } from '../../lib/local-store.ts'
 
-export const FORMAT_OPTIONS: readonly { readonly value: PayloadFormat; readonly label: string }[] = [
+export const FORMAT_OPTIONS: readonly {
+  readonly value: Exclude<PayloadFormat, object> | 'protobuf'
+  readonly label: string
+}[] = [
   { value: 'auto', label: 'Automatic' },
   { value: 'text', label: 'Text (UTF-8)' },
   { value: 'hex', label: 'Hexadecimal' },
@@ -14,9 +17,11 @@ export const FORMAT_OPTIONS: readonly { readonly value: PayloadFormat; readonly 
   { value: 'float32', label: 'Float (32 bits)' },
   { value: 'float64', label: 'Double (64 bits)' },
   { value: 'uuid', label: 'UUID (16 bytes)' },
+  { value: 'protobuf', label: 'Protobuf (.proto)' },
 ]
 
 export function formatLabel(format: PayloadFormat): string {
+  if (typeof format === 'object') return `Protobuf, ${format.message}`
   return FORMAT_OPTIONS.find(({ value }) => value === format)?.label ?? format
 }
 

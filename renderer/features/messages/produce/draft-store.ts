@@ -1,9 +1,11 @@
 /**
  * Stores one draft of a message for each topic. Drafts are kept while the user views other pages, and after a reload.
  */
+
 import { useCallback } from 'react'
 import { z } from 'zod'
 import { Compression, RunKeys } from '#contract/producing'
+import { ProtoSchema } from '#contract/proto-schema'
 import type { ConnectionId } from '#contract/values'
 import { createStore, useStore } from '../../../lib/create-store.ts'
 import { readStored, writeStored } from '../../../lib/local-store.ts'
@@ -30,6 +32,7 @@ const StoredPayload = z.object({
   file: z.object({ name: z.string(), sizeBytes: z.number(), base64: z.string() }).nullable(),
   schema: z
     .object({ id: z.number(), message: z.string().nullable(), subject: z.string(), version: z.number() })
+    .or(ProtoSchema)
     .nullable()
     .optional(),
 })

@@ -2,6 +2,7 @@
 
 import type { Payload, RecordDetail } from '#contract/messages'
 import type { Compression, EncodingSchema, RunKeys } from '#contract/producing'
+import type { ProtoSchema } from '#contract/proto-schema'
 import { hasTemplate } from '#contract/template'
 import { hexOfBytes, textOfBytes } from './bytes.ts'
 
@@ -15,14 +16,13 @@ export interface FileContent {
   readonly base64: string
 }
 
-/** A registered version. The text is encoded with it. */
-export interface DraftSchema extends EncodingSchema {
-  readonly subject: string
-  readonly version: number
-}
+/** The schema with which a text is encoded: a registered version, or `.proto` files. */
+export type DraftSchema =
+  | (Exclude<EncodingSchema, ProtoSchema> & { readonly subject: string; readonly version: number })
+  | ProtoSchema
 
-export function encodingOf({ id, message }: DraftSchema): EncodingSchema {
-  return { id, message }
+export function encodingOf(schema: DraftSchema): EncodingSchema {
+  return 'files' in schema ? schema : { id: schema.id, message: schema.message }
 }
 
 /** The content of each mode is kept while the user selects another mode. */
@@ -118,9 +118,14 @@ function isSamePayload(left: PayloadDraft, right: PayloadDraft): boolean {
     left.mode === right.mode &&
     left.text === right.text &&
     left.hex === right.hex &&
-    left.schema?.id === right.schema?.id &&
+    schemaKeyOf(left) === schemaKeyOf(right) &&
     left.file?.base64 === right.file?.base64
   )
+}
+
+function schemaKeyOf({ schema }: PayloadDraft): number | string | null {
+  if (schema === null || schema === undefined) return null
+  return 'id' in schema ? schema.id : schema.message
 }
 
 /** Creates a draft from a record. Sending it unchanged writes the same bytes. */
@@ -159,7 +164,8 @@ function payloadDraft(payload: Payload, name: string): PayloadDraft {
 }
 
 /** Returns null if the payload has no schema, or if its schema cannot be selected in the composer. */
-function schemaOf({ schema }: Payload): DraftSchema | null {
+function schemaOf({ schema, protoSchema }: Payload): DraftSchema | null {
+  if (protoSchema !== undefined) return protoSchema
   if (schema === undefined || schema.isInHeader || typeof schema.key !== 'number') return null
   const { key, subject, version, message } = schema
   return subject === null || version === null ? null : { id: key, subject, version, message }

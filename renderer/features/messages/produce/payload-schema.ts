@@ -1,12 +1,15 @@
 /** The schema with which the text of a key or value is encoded. */
+
 import { type QueryClient, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useCallback } from 'react'
 import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
+import type { ProtoSchema } from '#contract/proto-schema'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../../bridge/client-context.tsx'
 import { useConnectionId } from '../../../domain/connection-context.tsx'
 import { schemaQueries } from '../../../domain/queries.ts'
+import { useFilterActions } from '../filter-actions.ts'
 import type { DraftSchema, PayloadDraft } from './draft.ts'
 
 export type SchemaPart = 'key' | 'value'
@@ -26,12 +29,19 @@ export interface PayloadSchemaState {
   readonly load: () => Promise<DraftSchema | null>
 }
 
-/** Returns the selected schema, or else the latest version of the default subject. */
+/** Returns the `.proto` files with which the page decodes this part of the records. */
+export function useProtoSchema(part: SchemaPart): ProtoSchema | undefined {
+  const format = useFilterActions().formats[part]
+  return typeof format === 'object' ? format : undefined
+}
+
+/** Returns the selected schema. The default is the topic's `.proto` files, or else the latest version of the default subject. */
 export function usePayloadSchema(topic: string, part: SchemaPart, payload: PayloadDraft): PayloadSchemaState {
   const client = useClient()
   const connectionId = useConnectionId()
   const queries = useQueryClient()
-  const { mode, schema: selected } = payload
+  const protoSchema = useProtoSchema(part)
+  const { mode, schema: selected = protoSchema } = payload
   const isAutomatic = mode === 'text' && selected === undefined
   const subject = defaultSubject(topic, part)
   const latest = useQuery({ ...latestQuery(client, connectionId, queries, subject), enabled: isAutomatic })

@@ -7,7 +7,7 @@ import { Button } from '../../../ui/button.tsx'
 import { PopoverButton } from '../../../ui/popover-button.tsx'
 import { SelectField } from '../../../ui/select-field.tsx'
 import type { DraftSchema } from './draft.ts'
-import { defaultSubject, type SchemaPart, strategyOf } from './payload-schema.ts'
+import { defaultSubject, type SchemaPart, strategyOf, useProtoSchema } from './payload-schema.ts'
 import { useSchemaText } from './schema-text.ts'
 
 export interface SchemaPickerProps {
@@ -24,10 +24,17 @@ export function SchemaPicker(props: SchemaPickerProps) {
   const { part, schema } = props
   const list = useQuery(schemaQueries.list(useClient(), useConnectionId()))
   const subjects = list.data?.subjects ?? []
-  if (subjects.length === 0 && schema === null) return null
+  const protoSchema = useProtoSchema(part)
+  if (subjects.length === 0 && schema === null && protoSchema === undefined) return null
   return (
     <PopoverButton
-      label={schema === null ? 'No schema' : `${schema.subject} v${schema.version}`}
+      label={
+        schema === null
+          ? 'No schema'
+          : 'files' in schema
+            ? schema.message
+            : `${schema.subject} v${schema.version}`
+      }
       name={`Schema of the ${part}`}
       title={`Schema of the ${part}`}
       width={340}
@@ -38,6 +45,8 @@ export function SchemaPicker(props: SchemaPickerProps) {
 }
 
 const NO_SUBJECT = ''
+/** A subject cannot contain control characters. */
+const PROTO_FILES = '\tfiles'
 
 function SchemaForm(
   props: SchemaPickerProps & { readonly subjects: readonly string[]; readonly onClose: () => void },
@@ -45,7 +54,11 @@ function SchemaForm(
   const { topic, part, schema, subjects, onChange, onInsertSample, onClose } = props
   const client = useClient()
   const connectionId = useConnectionId()
-  const subject = schema?.subject ?? NO_SUBJECT
+  const topicFiles = useProtoSchema(part)
+  const hasFiles = schema !== null && 'files' in schema
+  const protoSchema = hasFiles ? schema : topicFiles
+  const registered = hasFiles ? null : schema
+  const subject = registered?.subject ?? NO_SUBJECT
   const versions = useQuery({
     ...schemaQueries.versions(client, connectionId, subject),
     enabled: subject !== NO_SUBJECT,
@@ -53,6 +66,7 @@ function SchemaForm(
   const text = useSchemaText(schema)
   const select = async (next: string) => {
     if (next === NO_SUBJECT) return onChange(null)
+    if (next === PROTO_FILES) return onChange(protoSchema ?? null)
     const [latest] = await client.schemas.versions({ connectionId, subject: next })
     if (latest !== undefined)
       onChange({ subject: next, version: latest.version, id: latest.id, message: null })
@@ -65,29 +79,32 @@ function SchemaForm(
       <SelectField
         label="Subject"
         isSearchable
-        value={subject}
+        value={hasFiles ? PROTO_FILES : subject}
         help={
           schema === null
             ? 'The text is sent as it is.'
-            : `Serializers find this subject with ${strategyOf(schema.subject, topic, part)}.`
+            : hasFiles
+              ? 'The message is sent without a schema id.'
+              : `Serializers find this subject with ${strategyOf(subject, topic, part)}.`
         }
         options={[
           { value: NO_SUBJECT, label: 'Without a schema' },
+          ...(protoSchema === undefined ? [] : [{ value: PROTO_FILES, label: 'Your .proto files' }]),
           ...options.map((value) => ({ value, label: value })),
         ]}
         onChange={(next) => void select(next)}
       />
-      {schema !== null && (
+      {registered !== null && (
         <SelectField
           label="Version"
-          value={String(schema.version)}
-          options={(versions.data ?? [schema]).map(({ version, id }) => ({
+          value={String(registered.version)}
+          options={(versions.data ?? [registered]).map(({ version, id }) => ({
             value: String(version),
             label: `${version} (id ${id})`,
           }))}
           onChange={(next) => {
             const chosen = versions.data?.find(({ version }) => String(version) === next)
-            if (chosen !== undefined) onChange({ ...schema, version: chosen.version, id: chosen.id })
+            if (chosen !== undefined) onChange({ ...registered, version: chosen.version, id: chosen.id })
           }}
         />
       )}

@@ -21,7 +21,7 @@ export function useSchemaText(schema: DraftSchema | null) {
   const client = useClient()
   const connectionId = useConnectionId()
   return useQuery({
-    queryKey: [...schemaQueries.all(connectionId), 'text', schema?.id, schema?.message],
+    queryKey: [...schemaQueries.all(connectionId), 'text', schema],
     queryFn: ({ signal }) => {
       const input = schema === null ? { id: 0, message: null } : encodingOf(schema)
       return client.producing.describeSchema({ connectionId, schema: input }, { signal })
@@ -46,7 +46,7 @@ export function useSchemaProblem(
     checked.length <= MAX_CHECKED_CHARACTERS &&
     !(fillsTemplates && templateTags(checked).length > 0)
   const { data } = useQuery({
-    queryKey: [...schemaQueries.all(connectionId), 'check', schema?.id, schema?.message, checked],
+    queryKey: [...schemaQueries.all(connectionId), 'check', schema, checked],
     queryFn: ({ signal }) => {
       const input = schema === null ? { id: 0, message: null } : encodingOf(schema)
       return client.producing.checkText({ connectionId, schema: input, text: checked }, { signal })

@@ -1,11 +1,14 @@
-import { Eye } from 'lucide-react'
+import { Eye, ListTree } from 'lucide-react'
 import { useMemo } from 'react'
 import { templateTags } from '#contract/template'
 import { Bytes } from '../../../domain/values.tsx'
+import { asBoolean } from '../../../lib/local-store.ts'
+import { usePageState } from '../../../navigation/page-state.ts'
 import { Button } from '../../../ui/button.tsx'
 import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'
 import type { CodeEditorProps, TextProblem } from '../../../ui/code-editor/code-editor-props.ts'
 import { type DraftSchema, type PayloadDraft, withMode } from './draft.ts'
+import { ValueForm } from './form/value-form.tsx'
 import { looksLikeJson, templateProblem } from './json-problem.ts'
 import { FileInput } from './payload-input.tsx'
 import { PayloadModes } from './payload-modes.tsx'
@@ -32,6 +35,10 @@ export interface ValueEditorProps {
 /** The editor for the value, or the preview of the complete record. */
 export function ValueEditor(props: ValueEditorProps) {
   const { draft, sizeBytes, isPreview, onPreviewChange, onChange } = props
+  const [prefersForm, setPrefersForm] = usePageState('produceForm', false, asBoolean)
+  const sample = useSchemaText(props.schema).data?.sample
+  const hasForm = draft.mode === 'text' && sample !== undefined && props.isLocked !== true
+  const isForm = hasForm && prefersForm
   return (
     <div className="produce-value">
       <div className="produce-row">
@@ -51,13 +58,27 @@ export function ValueEditor(props: ValueEditorProps) {
           />
         )}
         <span className="fill" />
-        {draft.mode === 'text' && draft.text !== '' && (
+        {draft.mode === 'text' && draft.text !== '' && !hasForm && (
           <span className="muted">{looksLikeJson(draft.text) ? 'JSON' : 'Text'}</span>
         )}
         {sizeBytes >= 0 && (
           <span className="muted">
             <Bytes value={sizeBytes} />
           </span>
+        )}
+        {hasForm && (
+          <Button
+            isSmall
+            icon={<ListTree size={13} />}
+            aria-pressed={isForm}
+            onClick={() => {
+              if (!isForm && draft.text.trim() === '') onChange({ ...draft, text: sample })
+              setPrefersForm(!isForm)
+              onPreviewChange(false)
+            }}
+          >
+            Form
+          </Button>
         )}
         <Button
           isSmall
@@ -70,14 +91,14 @@ export function ValueEditor(props: ValueEditorProps) {
       </div>
       {/* The hidden editor keeps its undo history. */}
       <div className="produce-editor" hidden={isPreview}>
-        <ValueContent {...props} />
+        <ValueContent {...props} isForm={isForm} />
       </div>
       {isPreview && props.preview}
     </div>
   )
 }
 
-function ValueContent(props: ValueEditorProps) {
+function ValueContent(props: ValueEditorProps & { readonly isForm: boolean }) {
   const { draft, schema, fillsTemplates, suggest, isLocked, onChange, onSubmit } = props
   const textSchema = useSchemaText(schema).data?.textSchema
   const schemaProblem = useSchemaProblem(schema, draft.text, fillsTemplates)
@@ -89,6 +110,16 @@ function ValueContent(props: ValueEditorProps) {
       problems: problems.length === 0 && schemaProblem !== null ? [schemaProblem] : problems,
     }
   }, [draft.mode, draft.text, fillsTemplates, schemaProblem])
+  if (props.isForm && textSchema !== undefined)
+    return (
+      <ValueForm
+        key={textSchema}
+        text={draft.text}
+        textSchema={textSchema}
+        problem={schemaProblem}
+        onChange={(text) => onChange({ ...draft, text })}
+      />
+    )
   switch (draft.mode) {
     case 'text':
       return (

@@ -1,0 +1,86 @@
+/** Produces with the form of a schema, and reads and writes Protobuf without a registry. */
+import type { Page } from '@playwright/test'
+import { expect, test } from '../fixtures.ts'
+import { expectAccessible } from '../screens/accessibility.ts'
+import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
+import { bootstrapOf } from '../screens/local-cluster.ts'
+import { registerSchema, registryUrlOf } from '../screens/schema-registry.ts'
+import { saveScreenshots } from '../screens/screenshot.ts'
+import { goToAddress, waitForLocalCluster } from '../screens/shell.ts'
+
+let bootstrap = ''
+
+test.beforeEach(async ({ loupe: { page } }) => {
+  if (bootstrap !== '') return
+  await waitForLocalCluster(page)
+  bootstrap = await bootstrapOf(page)
+})
+
+async function choose(page: Page, field: string, option: string): Promise<void> {
+  await page.getByRole('combobox', { name: field, exact: true }).click()
+  await page.getByRole('option', { name: option, exact: true }).click()
+}
+
+test('produces logical types and unions with the form', async ({ loupe: { page } }) => {
+  await withKafkaClient(bootstrap, (client) => createTopic(client, { name: 'refunds', values: [] }))
+  const fields = Object.entries({
+    id: { type: 'string', logicalType: 'uuid' },
+    amount: { type: 'bytes', logicalType: 'decimal', precision: 20, scale: 2 },
+    order: ['null', 'int', 'long'],
+    at: { type: 'long', logicalType: 'timestamp-micros' },
+    tags: { type: 'map', values: 'boolean' },
+  }).map(([name, type]) => ({ name, type }))
+  await registerSchema(await registryUrlOf(page), 'refunds-value', {
+    schema: JSON.stringify({ type: 'record', name: 'Refund', fields }),
+  })
+  await goToAddress(page, '#/c/local/topics/refunds?tab=messages&produce=true')
+  const panel = page.getByRole('region', { name: 'Produce to refunds' })
+  await panel.getByRole('button', { name: 'Form' }).click()
+  await panel.getByRole('button', { name: 'Random' }).click()
+  await panel.getByRole('button', { name: 'Now', exact: true }).click()
+  await choose(page, 'Type of value.order', 'long')
+  await panel.getByRole('textbox', { name: 'value.order.long' }).fill('9007199254740993')
+  await panel.getByRole('button', { name: 'Add entry to value.tags' }).click()
+  await panel.getByRole('textbox', { name: 'Key 1 of value.tags' }).pressSequentially('gift')
+  const amount = panel.getByRole('textbox', { name: 'value.amount' })
+  await amount.clear()
+  await amount.pressSequentially('-1.255')
+  await expect(panel.getByRole('alert')).toBeVisible()
+  await expectAccessible(page)
+  await saveScreenshots(page, 'value-form')
+  await amount.press('Backspace')
+  await amount.press('ControlOrMeta+Enter')
+  const grid = page.getByRole('grid', { name: 'Records of refunds' })
+  await expect(grid).toContainText(/-1\.25.*long.*9007199254740993.*gift/)
+  await expect(grid).not.toContainText(/00000000-0000|2026-01-01T00:00:00/)
+})
+
+test('decodes and produces Protobuf with the files of the user', async ({ loupe: { page } }) => {
+  const values = [Buffer.from([0x0a, 6, 0x0a, 4, ...Buffer.from('Oslo')]), Buffer.from([0x0a, 0xff])]
+  await withKafkaClient(bootstrap, (client) => createTopic(client, { name: 'trips', values }))
+  await goToAddress(page, '#/c/local/topics/trips?tab=messages')
+  await page.getByRole('button', { name: 'Options' }).click()
+  await choose(page, 'Decode values as', 'Protobuf (.proto)')
+  const dialog = page.getByRole('dialog', { name: 'Decode values as Protobuf' })
+  const addFile = (name: string, text: string) =>
+    dialog
+      .getByLabel('Protobuf files')
+      .setInputFiles({ name, mimeType: 'text/plain', buffer: Buffer.from(`syntax = "proto3"; ${text}`) })
+  await addFile('trip.proto', 'import "geo/place.proto"; message Trip { Place to = 1; }')
+  await expect(dialog).toContainText('Add the imported file geo/place.proto.')
+  await saveScreenshots(page, 'proto-files')
+  await addFile('place.proto', 'message Place { string city = 1; }')
+  await expect(dialog.getByRole('combobox', { name: 'Message' })).toHaveValue('Trip')
+  await expectAccessible(page)
+  await dialog.getByRole('button', { name: 'Decode' }).click()
+  const grid = page.getByRole('grid', { name: 'Records of trips' })
+  await expect(grid).toContainText('0a ff')
+  await grid.getByRole('row', { name: /city.*Oslo/ }).click()
+  await page.getByRole('button', { name: 'Edit as new' }).click()
+  await page.getByRole('button', { name: 'Form', pressed: false }).click()
+  await page.getByRole('textbox', { name: 'value.to.city' }).fill('Lima')
+  await page.keyboard.press('ControlOrMeta+Enter')
+  await expect(grid).toContainText(/city.*Lima/)
+  await page.reload()
+  await expect(grid).toContainText(/city.*Lima/)
+})

@@ -1,0 +1,29 @@
+import type { DecodeResult } from '#broker/serde/decoder'
+import { PayloadError } from '#broker/serde/payload-error'
+import { openPlainProtobufCodec } from '#broker/serde/protobuf/protobuf-codec'
+import type { SchemaCodec } from '#broker/serde/schema-codec'
+import { InvalidSchemaError } from '#broker/serde/schema-source'
+import type { ProtoSchema } from '#contract/proto-schema'
+
+/** A scan passes the same object for all records, so it parses the files once. A text is the reason of a failure. */
+const codecs = new WeakMap<ProtoSchema, SchemaCodec | string>()
+
+/** Decodes a payload with the `.proto` files of the user. Returns the reason if the files or the bytes are invalid. */
+export function decodeProtobuf(bytes: Buffer, schema: ProtoSchema): DecodeResult {
+  const codec =
+    codecs.get(schema) ?? resultOrReason(() => openPlainProtobufCodec(schema.files, schema.message))
+  codecs.set(schema, codec)
+  const result = typeof codec === 'string' ? codec : resultOrReason(() => ({ text: codec.decode(bytes) }))
+  return typeof result === 'string'
+    ? { isDecoded: false, reason: result }
+    : { isDecoded: true, kind: 'json', ...result }
+}
+
+function resultOrReason<Result extends object>(run: () => Result): Result | string {
+  try {
+    return run()
+  } catch (error) {
+    if (error instanceof PayloadError || error instanceof InvalidSchemaError) return error.message
+    throw error
+  }
+}

@@ -1,0 +1,106 @@
+import { Upload, X } from 'lucide-react'
+import { useRef, useState } from 'react'
+import type { PayloadFormat } from '#contract/messages'
+import { MAX_PROTO_CHARACTERS, MAX_PROTO_FILES, ProtoSchema } from '#contract/proto-schema'
+import { errorMessage } from '../../domain/describe-error.tsx'
+import { formatBytes } from '../../lib/format-bytes.ts'
+import { Button, IconButton } from '../../ui/button.tsx'
+import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
+import { SelectField } from '../../ui/select-field.tsx'
+import { useSchemaText } from './produce/schema-text.ts'
+
+export interface ProtoDialogProps {
+  readonly part: 'key' | 'value'
+  readonly format: PayloadFormat
+  readonly onChange: (schema: ProtoSchema) => void
+  readonly onClose: () => void
+}
+
+const TOO_LARGE = `The limit is ${MAX_PROTO_FILES} files and ${formatBytes(MAX_PROTO_CHARACTERS)} in total.`
+
+/** Selects the `.proto` files and the message for a topic that does not use a schema registry. */
+export function ProtoDialog({ part, format, onChange, onClose }: ProtoDialogProps) {
+  const saved = typeof format === 'object' ? format : null
+  const [files, setFiles] = useState(saved?.files ?? [])
+  const [selected, setSelected] = useState(saved?.message)
+  const [fileProblem, setFileProblem] = useState<string | null>(null)
+  const input = useRef<HTMLInputElement>(null)
+  const { data, error } = useSchemaText(files.length === 0 ? null : { files, message: null })
+  const messages = data?.messages ?? []
+  const message = messages.find((name) => name === selected) ?? messages[0] ?? null
+  const problem = fileProblem ?? (error === null ? null : errorMessage(error))
+  const add = async (chosen: readonly File[]) => {
+    if (chosen.some(({ size }) => size > MAX_PROTO_CHARACTERS)) return setFileProblem(TOO_LARGE)
+    const added = await Promise.all(
+      chosen.map(async (file) => ({ name: file.name, text: await file.text() })),
+    )
+    const next = [...new Map([...files, ...added].map((file) => [file.name, file])).values()]
+    if (!ProtoSchema.shape.files.safeParse(next).success) return setFileProblem(TOO_LARGE)
+    setFileProblem(null)
+    setFiles(next)
+  }
+  return (
+    <Dialog
+      isOpen
+      title={`Decode ${part}s as Protobuf`}
+      onClose={onClose}
+      result={problem === null ? undefined : <DialogProblem>{problem}</DialogProblem>}
+      footer={
+        <DialogFooter
+          confirmLabel="Decode"
+          disabledReason={message === null ? 'Add a valid .proto file first.' : null}
+          onCancel={onClose}
+          onConfirm={() => {
+            onChange({ files, message })
+            onClose()
+          }}
+        />
+      }
+    >
+      <div className="proto-files">
+        <p className="secondary">
+          For records without a schema registry. Add the file that defines the message, and the files that it
+          imports. Loupe keeps a copy, and also uses it to produce to this topic.
+        </p>
+        {files.map((file) => (
+          <div key={file.name} className="row">
+            <span className="mono truncate fill">{file.name}</span>
+            <IconButton
+              isSmall
+              label={`Remove ${file.name}`}
+              icon={<X size={13} />}
+              onClick={() => setFiles(files.filter((other) => other !== file))}
+            />
+          </div>
+        ))}
+        <div>
+          <Button data-autofocus icon={<Upload size={13} />} onClick={() => input.current?.click()}>
+            Add .proto files
+          </Button>
+        </div>
+        <input
+          ref={input}
+          hidden
+          multiple
+          type="file"
+          accept=".proto"
+          aria-label="Protobuf files"
+          onChange={({ currentTarget }) => {
+            const chosen = [...(currentTarget.files ?? [])]
+            currentTarget.value = '' // the same file can be chosen again
+            if (chosen.length > 0) add(chosen).catch(() => setFileProblem('A file could not be read.'))
+          }}
+        />
+        {message !== null && (
+          <SelectField
+            label="Message"
+            isSearchable
+            value={message}
+            options={messages.map((value) => ({ value, label: value }))}
+            onChange={setSelected}
+          />
+        )}
+      </div>
+    </Dialog>
+  )
+}
