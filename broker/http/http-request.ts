@@ -36,6 +36,16 @@ export class HttpRequest {
     return value
   }
 
+  /** Returns a copy with other parameters, to pass the request to another route. */
+  rewrite(params: Readonly<Record<string, string>>, query: URLSearchParams): HttpRequest {
+    return new HttpRequest(this.#message, {
+      params: new Map([...this.#params, ...Object.entries(params)]),
+      query,
+      signal: this.signal,
+      maxBodyBytes: this.#maxBodyBytes,
+    })
+  }
+
   /**
    * Returns the parsed JSON body.
    * @throws HttpError 413 when the body is too large, 400 when it is not JSON.

@@ -3,41 +3,30 @@
 import { z } from 'zod'
 import type { HttpRequest } from '../http/http-request.ts'
 import type { HttpRoute } from '../http/http-routes.ts'
+import { contextRoutes } from './context-routes.ts'
 import { problemText, type Registry } from './registry.ts'
 import { RegistryError, unknownSubject } from './registry-error.ts'
 import { describeSchema, isSet, page, reply, textReply } from './registry-reply.ts'
 import { SCHEMA_TYPES, SchemaInput, type StoredSchema } from './registry-types.ts'
 import { extrasAfterTagging, hasRuleOfType } from './schema-extras.ts'
 import { configRoutes, modeRoutes } from './settings-routes.ts'
-import { DEFAULT_CONTEXT, normalizeSubject, parseSubject } from './subject-name.ts'
+import { DEFAULT_CONTEXT, normalizeSubject, parseSubject, qualifyReferences } from './subject-name.ts'
 import { changeTags, findTags, TagRequest } from './tags/schema-tags.ts'
 
 export function registryRoutes(registry: Registry): readonly HttpRoute[] {
-  return [
+  const routes = [
     ...subjectRoutes(registry),
     tagRoute(registry),
     ...schemaRoutes(registry),
     ...compatibilityRoutes(registry),
     ...configRoutes(registry),
     ...modeRoutes(registry),
-    { method: 'GET', path: '/', handle: () => reply({}) },
-    ...contextRoutes(registry),
     ...metadataRoutes(registry),
   ]
-}
-
-function contextRoutes(registry: Registry): readonly HttpRoute[] {
   return [
-    { method: 'GET', path: '/contexts', handle: () => reply(registry.state.contexts()) },
-    {
-      method: 'DELETE',
-      path: '/contexts/{context}',
-      handle: async (request) => {
-        const name = request.param('context')
-        await registry.deleteContext(name.startsWith('.') ? name : `.${name}`)
-        return { status: 204, body: '' }
-      },
-    },
+    ...routes,
+    { method: 'GET', path: '/', handle: () => reply({}) },
+    ...contextRoutes(registry, routes),
   ]
 }
 
@@ -334,8 +323,10 @@ function compatibilityRoutes(registry: Registry): readonly HttpRoute[] {
 /** A schema in a response, with the text in the format that the client requests. */
 function describeAs(registry: Registry, request: HttpRequest, stored: StoredSchema) {
   const tags = request.query.getAll('findTags')
+  const isQualified = request.query.get('referenceFormat') === 'qualified'
+  const references = isQualified ? qualifyReferences(stored.references, stored.subject) : stored.references
   return {
-    ...describeSchema(stored),
+    ...describeSchema({ ...stored, references }),
     schema: registry.textOf(stored, request.query.get('format')),
     ...(tags.length === 0 ? {} : { schemaTags: findTags(stored, tags) }),
   }

@@ -326,3 +326,27 @@ describe('a new version', () => {
     expect(await call('POST', path, { ...next, version: 0 })).toMatchObject({ version: 2 })
   })
 })
+
+describe('a context in the URL', () => {
+  it('has its own subjects, ids, references and settings', async () => {
+    const base = '/contexts/.team'
+    const tax = { schema: '{"type":"record","name":"Tax","fields":[]}' }
+    const references = [{ name: 'Tax', subject: 'tax', version: 1 }]
+    const bill = { ...record([{ name: 'tax', type: 'Tax' }]), references }
+    expect(await call('POST', `${base}/subjects/tax/versions`, tax)).toMatchObject({ id: 1 })
+    expect(await call('POST', `${base}/subjects/bill/versions`, bill)).toMatchObject({ id: 2 })
+    expect(await call('GET', `${base}/subjects`)).toEqual([':.team:bill', ':.team:tax'])
+    expect(await call('GET', `${base}/schemas/ids/2`)).toMatchObject(bill)
+    expect(
+      await call('GET', `${base}/schemas/ids/2?referenceFormat=qualified&format=resolved`),
+    ).toMatchObject({
+      references: [{ subject: ':.team:tax' }],
+      schema: expect.stringContaining('"name":"Tax"'),
+    })
+    expect(await call('DELETE', `${base}/subjects/tax`)).toMatchObject({ error_code: 42206 })
+    const globalConfig = await call('GET', '/config')
+    await call('PUT', `${base}/config`, { compatibility: 'FORWARD_TRANSITIVE' })
+    expect(await call('GET', '/config/:.team:')).toMatchObject({ compatibilityLevel: 'FORWARD_TRANSITIVE' })
+    expect(await call('GET', '/config')).toEqual(globalConfig)
+  })
+})

@@ -15,7 +15,7 @@ import { hasProperties, withConfiguredExtras } from './schema-extras.ts'
 import { guidOf } from './schema-guid.ts'
 import type { SchemaLog } from './schema-log.ts'
 import { SchemaParser, type SchemaSource } from './schema-parser.ts'
-import { parseSubject } from './subject-name.ts'
+import { parseSubject, qualifyReferences } from './subject-name.ts'
 
 /** A version number. `latest` and `-1` select the latest version. */
 export type VersionText = string
@@ -56,7 +56,7 @@ export class Registry {
       const mode = state.effectiveMode(subject)
       const config = state.effectiveConfig(subject)
       const input = withConfiguredExtras(source, config)
-      const parsed = this.#parser.parse(input)
+      const parsed = this.#parser.parse({ ...input, subject })
       const isNormalized = normalize || config.normalize === true
       const versions = state.versions(subject, { withDeleted: false })
       const existing = this.#findSame(versions, { input, parsed, isNormalized })
@@ -74,7 +74,7 @@ export class Registry {
         if (version !== nextVersion)
           throw new RegistryError(42201, `The next version of ${subject} is ${nextVersion}, not ${version}.`)
         const compared = sameGroup(versions, input, config.compatibilityGroup ?? null)
-        const problems = checkCompatibility(this.#comparison(config), sourceOf(input), {
+        const problems = checkCompatibility(this.#comparison(config), sourceOf(input, subject), {
           level: config.compatibilityLevel,
           versions: compared,
         })
@@ -112,7 +112,11 @@ export class Registry {
     const config = this.state.effectiveConfig(subject)
     const input = withConfiguredExtras(source, config)
     const isNormalized = normalize || config.normalize === true
-    const found = this.#findSame(versions, { input, parsed: this.#parser.parse(input), isNormalized })
+    const found = this.#findSame(versions, {
+      input,
+      parsed: this.#parser.parse({ ...input, subject }),
+      isNormalized,
+    })
     if (found === undefined) throw new RegistryError(40403, 'Schema not found')
     return found
   }
@@ -154,7 +158,10 @@ export class Registry {
     const { context } = parseSubject(subject)
     return [...this.state.inContext(context)].filter(
       ({ deleted, references }) =>
-        !deleted && references.some((one) => one.subject === subject && one.version === version),
+        !deleted &&
+        qualifyReferences(references, subject).some(
+          (one) => one.subject === subject && one.version === version,
+        ),
     )
   }
 
@@ -164,8 +171,8 @@ export class Registry {
    */
   check(subject: string, input: SchemaInput, versions: readonly StoredSchema[]): readonly VersionProblem[] {
     const config = this.state.effectiveConfig(subject)
-    this.#parser.parse(input)
-    return checkCompatibility(this.#comparison(config), sourceOf(input), {
+    this.#parser.parse({ ...input, subject })
+    return checkCompatibility(this.#comparison(config), sourceOf(input, subject), {
       level: config.compatibilityLevel,
       versions,
     })
@@ -337,8 +344,8 @@ function newContext(subject: string, state: RegistryState): readonly RegistryCha
   return state.hasContext(context) ? [] : [{ type: 'context', context, exists: true }]
 }
 
-function sourceOf(input: SchemaInput) {
-  return { schema: input.schema, schemaType: schemaTypeOf(input), references: input.references }
+function sourceOf(input: SchemaInput, subject: string) {
+  return { subject, schema: input.schema, schemaType: schemaTypeOf(input), references: input.references }
 }
 
 function schemaTypeOf({ schemaType }: SchemaInput): StoredSchema['schemaType'] {

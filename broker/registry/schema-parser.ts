@@ -1,4 +1,5 @@
 /** Parses schemas with their references, and caches the results. */
+
 import { InvalidSchemaError, type ReferencedSchema } from '../serde/schema-source.ts'
 import type {
   CompatibilityPolicy,
@@ -10,14 +11,17 @@ import { schemaFormats } from './formats/schema-formats.ts'
 import { RegistryError } from './registry-error.ts'
 import type { RegistryState } from './registry-state.ts'
 import type { Reference, SchemaInput, StoredSchema } from './registry-types.ts'
+import { qualifyReferences } from './subject-name.ts'
 
 const MAX_PARSED = 1_000
 
 /** Maximum length of a chain of references. */
 const MAX_REFERENCE_DEPTH = 50
 
-/** A schema without its place in the registry. */
-export type SchemaSource = Pick<SchemaInput, 'schema' | 'schemaType' | 'references'>
+/** A schema, and the subject in whose context its references are. */
+export type SchemaSource = Pick<SchemaInput, 'schema' | 'schemaType' | 'references'> & {
+  readonly subject: string
+}
 
 export class SchemaParser {
   readonly #state: RegistryState
@@ -29,9 +33,9 @@ export class SchemaParser {
   }
 
   /** @throws RegistryError 42201 for an invalid schema, an unknown type or a missing reference. */
-  parse({ schema, schemaType, references }: SchemaSource): ParsedSchema {
+  parse({ schema, schemaType, references, subject }: SchemaSource): ParsedSchema {
     const format = formatOf(schemaType)
-    const resolved = this.#resolve(references)
+    const resolved = this.#resolve(qualifyReferences(references, subject))
     const key = JSON.stringify([schemaType, schema, resolved])
     const known = this.#parsed.get(key)
     if (known !== undefined) return this.#keep(key, known)
@@ -78,7 +82,7 @@ export class SchemaParser {
         throw new RegistryError(42201, 'The references are cyclic or too deep.')
       if (found.has(reference.name)) return
       const stored = this.#find(reference)
-      for (const next of stored.references) visit(next, depth + 1)
+      for (const next of qualifyReferences(stored.references, stored.subject)) visit(next, depth + 1)
       found.set(reference.name, { name: reference.name, text: stored.schema })
     }
     for (const reference of references) visit(reference, 1)

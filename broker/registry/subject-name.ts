@@ -24,3 +24,20 @@ export function normalizeSubject(text: string): string {
   const { context, name } = parseSubject(text)
   return context === DEFAULT_CONTEXT ? name : `:${context}:${name}`
 }
+
+/** Adds a context to a subject that does not name one. */
+export function qualifySubject(subject: string, context: string): string {
+  return normalizeSubject(parseSubject(subject).name === subject ? `:${context}:${subject}` : subject)
+}
+
+/** A reference without a context is in the context of `owner`, the subject that contains the reference. */
+export function qualifyReferences<Reference extends { readonly subject: string }>(
+  references: readonly Reference[],
+  owner: string,
+): Reference[] {
+  const { context } = parseSubject(owner)
+  return references.map((reference) => ({
+    ...reference,
+    subject: qualifySubject(reference.subject, context),
+  }))
+}

@@ -1,6 +1,8 @@
 /** A client for the REST API of Confluent's schema registry, which other registries also implement. */
+
 import { z } from 'zod'
 import { describeError } from '#broker/base/logger'
+import { qualifyReferences } from '#broker/registry/subject-name'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import type { SchemaKey } from '#broker/serde/schema-frame'
 import { AppError, type AppErrorCode } from '#contract/errors'
@@ -128,7 +130,7 @@ export class RegistryClient {
       open.add(name)
       const path = `subjects/${encodeURIComponent(subject)}/versions/${version}?deleted=true`
       const used = await this.request(SchemaReply, { path })
-      for (const next of used.references ?? []) await add(next)
+      for (const next of qualifyReferences(used.references ?? [], subject)) await add(next)
       found.set(name, { name, text: used.schema })
       open.delete(name)
     }

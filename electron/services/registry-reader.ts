@@ -1,5 +1,7 @@
 /** Reads subjects, versions and compatibility levels from a schema registry. */
+
 import { z } from 'zod'
+import { qualifyReferences } from '#broker/registry/subject-name'
 import { AppError } from '#contract/errors'
 import { CompatibilityLevel, type SchemaReference, SchemaType } from '#contract/schemas'
 import { inParallel } from './in-parallel.ts'
@@ -181,7 +183,8 @@ export class RegistryReader {
       const path = `schemas?latestOnly=true&offset=${found.size}&limit=${PAGE_SIZE}`
       const page = (await orNull(this.client.request(LatestReply, { path, signal }))) ?? []
       const before = found.size
-      for (const reply of page) found.set(reply.subject, { subject: reply.subject, ...versionOf(reply) })
+      for (const reply of page)
+        found.set(reply.subject, { subject: reply.subject, ...versionOf(reply.subject, reply) })
       // Some registries ignore the offset and always return all schemas.
       if (page.length < PAGE_SIZE || found.size === before) break
     }
@@ -190,7 +193,7 @@ export class RegistryReader {
 
   async #load(subject: string, version: number): Promise<RegisteredVersion> {
     const path = `${subjectPath(subject)}/versions/${version}?deleted=true`
-    return versionOf(await this.client.request(VersionReply, { path }))
+    return versionOf(subject, await this.client.request(VersionReply, { path }))
   }
 
   #count(key: string, entry: CachedVersion, characters: number): void {
@@ -209,14 +212,17 @@ export class RegistryReader {
   }
 }
 
-function versionOf({
-  version,
-  id,
-  schema,
-  schemaType,
-  references,
-}: z.output<typeof VersionReply>): RegisteredVersion {
-  return { version, id, type: schemaType, text: schema, references: references ?? [] }
+function versionOf(
+  subject: string,
+  { version, id, schema, schemaType, references }: z.output<typeof VersionReply>,
+): RegisteredVersion {
+  return {
+    version,
+    id,
+    type: schemaType,
+    text: schema,
+    references: qualifyReferences(references ?? [], subject),
+  }
 }
 
 /** Returns null for an object that does not exist. */

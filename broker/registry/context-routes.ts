@@ -1,0 +1,49 @@
+/** The requests below `/contexts`. */
+import type { HttpRequest } from '../http/http-request.ts'
+import type { HttpRoute } from '../http/http-routes.ts'
+import type { Registry } from './registry.ts'
+import { reply } from './registry-reply.ts'
+import { DEFAULT_CONTEXT, qualifySubject } from './subject-name.ts'
+
+/** Also serves `routes` below `/contexts/NAME`. Serializers select a context with this path in `schema.registry.url`. */
+export function contextRoutes(registry: Registry, routes: readonly HttpRoute[]): readonly HttpRoute[] {
+  return [
+    { method: 'GET', path: '/contexts', handle: () => reply(registry.state.contexts()) },
+    {
+      method: 'DELETE',
+      path: '/contexts/{context}',
+      handle: async (request) => {
+        await registry.deleteContext(contextOf(request))
+        return { status: 204, body: '' }
+      },
+    },
+    ...routes.map((route) => inContext(route, routes)),
+  ]
+}
+
+function inContext(route: HttpRoute, routes: readonly HttpRoute[]): HttpRoute {
+  const { method, path } = route
+  // The settings of a context belong to its subject with an empty name.
+  const isSetting = path === '/config' || path === '/mode'
+  const target =
+    routes.find((other) => isSetting && other.method === method && other.path === `${path}/{subject}`) ??
+    route
+  return {
+    ...route,
+    path: `/contexts/{context}${path}`,
+    handle: (request) => {
+      const context = contextOf(request)
+      if (context === DEFAULT_CONTEXT) return route.handle(request)
+      const query = new URLSearchParams(request.query)
+      for (const name of ['subject', 'subjectPrefix'])
+        query.set(name, qualifySubject(query.get(name) ?? '', context))
+      if (isSetting) query.set('defaultToGlobal', 'true')
+      const subject = qualifySubject(path.includes('{subject}') ? request.param('subject') : '', context)
+      return target.handle(request.rewrite({ subject }, query))
+    },
+  }
+}
+
+function contextOf(request: HttpRequest): string {
+  return `.${request.param('context').replace(/^:?\.?|:$/g, '')}`
+}
