@@ -1,6 +1,8 @@
 /** Stages several changes to topics, applies them together, and undoes one change in the activity log. */
+
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
+import { saveScreenshots } from '../screens/screenshot.ts'
 import { goTo, goToAddress, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
@@ -63,5 +65,9 @@ test('undoes a config change in the activity log', async ({ loupe: { page, pageE
   await expect(log.getByRole('row', { name: /Change config payments/ })).toContainText('Undone at')
   await inspector.getByRole('button', { name: 'Show the change that undid this change' }).click()
   await expect(inspector).toContainText('Reset config payments')
+  await saveScreenshots(page, 'activity')
+  const reset = log.getByRole('row', { name: /Reset config payments/ })
+  await reset.getByRole('button', { name: 'Undo' }).click()
+  await expect(reset).toContainText('Undone at')
   expect(pageErrors).toEqual([])
 })

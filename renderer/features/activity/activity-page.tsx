@@ -110,7 +110,7 @@ export function ActivityPage() {
           if (entry !== null) setInspectorOpen(true)
         }}
       />
-      {active !== undefined && <EntryInspector entry={active} onShow={showEntry} />}
+      {active !== undefined && <EntryInspector key={active.id} entry={active} onShow={showEntry} />}
       {log.latest !== undefined && (
         <StatusScope>
           <span>

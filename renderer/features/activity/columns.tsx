@@ -4,6 +4,7 @@ import { Timestamp } from '../../domain/values.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { propertyValues } from './property-values.ts'
+import { UndoCell } from './undo-cell.tsx'
 
 export const activityColumns: readonly Column<ActivityEntry>[] = [
   { id: 'time', header: 'Time', width: 182, isPinned: true, cell: ({ timeMs }) => <Timestamp ms={timeMs} /> },
@@ -27,6 +28,7 @@ export const activityColumns: readonly Column<ActivityEntry>[] = [
     width: 200,
     cell: (entry) => <Result entry={entry} />,
   },
+  { id: 'undo', header: 'Undo', width: 76, cell: (entry) => <UndoCell entry={entry} /> },
 ]
 
 function Result({ entry: { error, undoneBy } }: { readonly entry: ActivityEntry }) {

@@ -33,7 +33,7 @@ export function EntryInspector({ entry, onShow }: EntryInspectorProps) {
         </>
       }
     >
-      <div className="inspector-body" key={entry.id}>
+      <div className="inspector-body">
         <Properties
           items={[
             ['Time', <Timestamp key="time" ms={entry.timeMs} form="full" />],
@@ -84,7 +84,7 @@ function Exact({ text }: { readonly text: string }) {
   return (
     <>
       <span className="mono activity-exact">{text}</span>
-      {human !== null && <span className="secondary"> {human}</span>}
+      {human !== null && <span className="secondary"> ({human})</span>}
     </>
   )
 }

@@ -1,0 +1,28 @@
+import type { ActivityEntry } from '#contract/activity'
+import type { ClusterChange } from '#contract/changes'
+import { useConnections } from '../../domain/connection-context.tsx'
+import { errorMessage } from '../../domain/describe-error.tsx'
+import { useUndo } from '../../domain/use-undo.ts'
+import { Button } from '../../ui/button.tsx'
+
+/** Undo in a row of the log. With the keyboard, the user selects the row and uses the button of the inspector. */
+export function UndoCell({ entry: { undo, undoneBy, connectionId } }: { readonly entry: ActivityEntry }) {
+  const { current } = useConnections()
+  return undo !== null && undoneBy === null && current?.id === connectionId && <UndoButton change={undo} />
+}
+
+function UndoButton({ change }: { readonly change: ClusterChange }) {
+  const undo = useUndo()
+  return (
+    <Button
+      isSmall
+      variant="quiet"
+      tabIndex={-1}
+      isBusy={undo.isPending}
+      title={undo.isError ? errorMessage(undo.error) : undefined}
+      onClick={() => undo.mutate(change)}
+    >
+      {undo.isError ? <span className="activity-problem">Failed</span> : 'Undo'}
+    </Button>
+  )
+}
