@@ -107,6 +107,8 @@ export const LocalClusterStatus = z.object({
   bootstrapServers: z.string(),
   /** The URL of the schema registry; null while it is not running. */
   schemaRegistry: z.string().nullable(),
+  /** The folder with `client.properties`, `ca.pem` and `passwords`; null for a cluster without security. */
+  securityFolder: z.string().nullable(),
   dataDirectory: z.string(),
   isEphemeral: z.boolean(),
   /** Number of brokers; before the first start, the configured number. */
@@ -247,6 +249,12 @@ export const localCluster = {
     input: z.object({ confirmation: z.string() }),
     output: LocalClusterStatus,
     errors: ['cluster-error', 'confirmation-required'],
+  }),
+  secure: mutation({
+    doc: 'Restarts the cluster with or without TLS, SASL and ACLs, and saves this setting. The data stays.',
+    input: z.object({ isSecured: z.boolean() }),
+    output: LocalClusterStatus,
+    errors: ['cluster-error'],
   }),
   demo: mutation({
     doc: 'Turns the demo data on or off. Existing topics and records stay.',

@@ -2,6 +2,20 @@
 import { z } from 'zod'
 import { mutation, query, stream } from './define.ts'
 
+/** Maximum number of masked fields, and of masked patterns. */
+const MAX_MASKING_RULES = 100
+
+const Rules = z.array(z.string().min(1).max(500)).max(MAX_MASKING_RULES)
+
+/** The parts of records that masking hides. */
+export const MaskingRules = z.object({
+  /** Names of JSON fields at any depth, and of headers. `*` matches any characters. Case is ignored. */
+  fields: Rules,
+  /** Regular expressions in RE2 syntax. Every match is hidden. */
+  patterns: Rules,
+})
+export type MaskingRules = z.infer<typeof MaskingRules>
+
 /** All settings. */
 export const Settings = z.object({
   theme: z.enum(['system', 'light', 'dark']),
@@ -13,6 +27,11 @@ export const Settings = z.object({
   /** Number of brokers of the local cluster at its next start. */
   localBrokerCount: z.number().int().min(1).max(9),
   demoData: z.boolean(),
+  /** Whether the local cluster uses TLS, SASL and ACLs. `localCluster.secure` changes it for a running cluster. */
+  isLocalClusterSecured: z.boolean(),
+  /** Whether the services apply `maskingRules` to the records that they return or export. */
+  isMasking: z.boolean(),
+  maskingRules: MaskingRules,
   /** Maximum number of records that a scan shows. */
   scanLimit: z.number().int().min(10).max(100_000),
   /** False until the user leaves the welcome page. */
@@ -28,6 +47,23 @@ export const DEFAULT_SETTINGS: Settings = {
   startsLocalCluster: true,
   localBrokerCount: 3,
   demoData: true,
+  isLocalClusterSecured: false,
+  isMasking: false,
+  maskingRules: {
+    fields: [
+      '*password*',
+      '*secret*',
+      '*token*',
+      'authorization',
+      '*email*',
+      '*phone*',
+      '*address*',
+      '*name',
+      'iban',
+      'card*',
+    ],
+    patterns: ['[\\w.+-]+@[\\w-]+\\.[\\w.-]+'],
+  },
   scanLimit: 500,
   hasSeenWelcome: false,
 }

@@ -1,7 +1,7 @@
 /** The composition root: it creates all services and connects them. */
 import fs from 'node:fs'
 import path from 'node:path'
-import { type PortMove, startRegistry, systemRuntime } from '#broker'
+import { type PortMove, runtimeWith, startRegistry, systemRuntime } from '#broker'
 import { DisposableStack } from '#broker/base/disposable'
 import { describeError, type Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
@@ -100,11 +100,14 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
     port: LOCAL_CLUSTER_PORT,
     onPortsMoved: (move) => options.printNotice(portsMovedLine(move)),
     brokerCount: () => options.brokerCount ?? settings.value.localBrokerCount,
+    isSecured: settings.value.isLocalClusterSecured,
+    onSecured: (isLocalClusterSecured) => void settings.update({ isLocalClusterSecured }),
     isDemoEnabled: options.isDemoAllowed && settings.value.demoData,
-    startRegistry: (bootstrapServers) => startRegistry({ bootstrapServers, port: null }),
-    startDemo: (bootstrap) =>
+    startRegistry: (access) => startRegistry({ ...access, port: null }),
+    startDemo: ({ bootstrapServers, credentials }) =>
       startDemo({
-        bootstrap,
+        bootstrap: bootstrapServers.join(','),
+        runtime: runtimeWith(credentials),
         schemaRegistry: host.schemaRegistry,
         onError: (message) => logger.warn('demo', { message }),
       }),
@@ -117,6 +120,8 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
     runtime,
     logger: logger.child('client'),
     localBootstrapServers: () => host.bootstrapServers,
+    localAccess: () => host.adminAccess,
+    masking: () => (settings.value.isMasking ? settings.value.maskingRules : undefined),
     localSchemaRegistry: () => host.schemaRegistry,
     recordActivity: (entry) => activity.record(entry),
   })

@@ -111,7 +111,7 @@ class SecretFiles {
     if (
       stored !== null &&
       key !== null &&
-      new X509Certificate(stored).validToDate.getTime() - nowMs > RENEWAL_MS
+      Date.parse(new X509Certificate(stored).validTo) - nowMs > RENEWAL_MS
     ) {
       return { key, certificate: new X509Certificate(stored).toString() }
     }

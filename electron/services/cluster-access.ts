@@ -8,6 +8,8 @@ import { describeError } from '#broker/base/logger'
 import { NetworkError } from '#broker/base/network'
 import type { ClusterChange } from '#contract/changes'
 import { AppError, type AppErrorCode } from '#contract/errors'
+import { type MaskingRules } from '#contract/settings'
+import { shellCommand } from '#contract/shell-command'
 import type { ConnectionId } from '#contract/values'
 import { asSentence } from './sentence.ts'
 
@@ -28,6 +30,8 @@ export interface ClusterAddress {
   readonly access: ClientAccess | null
   /** Null without a registry. */
   readonly schemaRegistry: RegistryAddress | null
+  /** Present while masking is on. Apply it with `Masker` to every record that is shown or exported. */
+  readonly masking?: MaskingRules | undefined
 }
 
 /** How to connect to a schema registry. */
@@ -115,15 +119,6 @@ export function kafkaCommand(
   [tool = '', ...args]: readonly string[],
 ): string {
   return shellCommand([tool, '--bootstrap-server', bootstrapServers.join(','), ...args])
-}
-
-/** Returns a command for a POSIX shell, with quotes where they are necessary. */
-export function shellCommand(words: readonly string[]): string {
-  return words.map(quote).join(' ')
-}
-
-function quote(text: string): string {
-  return /^[\w.,:=/@%+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`
 }
 
 const CODES: Readonly<Record<string, AppErrorCode>> = {

@@ -25,6 +25,8 @@ export function connectionsIn(dataDirectory: string, recordActivity: RecordActiv
     logger: silentLogger,
     localBootstrapServers: () => '',
     localSchemaRegistry: () => null,
+    localAccess: () => null,
+    masking: () => undefined,
     recordActivity,
   })
 }

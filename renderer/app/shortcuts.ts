@@ -20,6 +20,7 @@ export const SHORTCUTS: readonly ShortcutGroup[] = [
       { keys: 'mod+i', description: 'Open or close the inspector' },
       { keys: 'mod+j', description: 'Open activity and jobs' },
       { keys: 'mod+shift+p', description: 'Open or close staged changes' },
+      { keys: 'mod+shift+h', description: 'Mask sensitive data, for example to share the screen' },
       { keys: 'Esc', description: 'Close or go back one level' },
     ],
   },

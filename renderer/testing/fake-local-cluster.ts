@@ -54,6 +54,7 @@ function clusterCalls(
       )
       return statusOf(context)
     },
+    secure: () => Promise.reject(new AppError('cluster-error', 'The preview has no security.')),
     demo: async ({ isEnabled }) => {
       cluster.isDemoEnabled = isEnabled
       notifier.notify()
@@ -214,6 +215,7 @@ function statusOf({ cluster }: FakeContext): LocalClusterStatus {
               : 'stopped',
     clusterId: cluster.clusterId,
     quorumLeaderId: cluster.controller.state === 'running' ? cluster.controller.id : null,
+    securityFolder: null,
     schemaRegistry: 'http://127.0.0.1:8081',
     bootstrapServers: cluster.nodes.map(({ port }) => `127.0.0.1:${port}`).join(','),
     dataDirectory: '/home/ada/.loupe/cluster',

@@ -1,7 +1,8 @@
 /** Shared by the changes of the schema registry. */
 import { AppError } from '#contract/errors'
 import type { SchemaText } from '#contract/schemas'
-import { shellCommand, toAppError } from '../cluster-access.ts'
+import { shellCommand } from '#contract/shell-command'
+import { toAppError } from '../cluster-access.ts'
 import { inParallel } from '../in-parallel.ts'
 import { RegistryClient } from '../registry-client.ts'
 import { RegistryReader } from '../registry-reader.ts'

@@ -16,6 +16,7 @@ import {
   SecretName,
 } from '#contract/connections'
 import { AppError } from '#contract/errors'
+import { type MaskingRules } from '#contract/settings'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { MAX_PROFILES, type ProfileStore } from '../../store/profile-store.ts'
 import { type SecretStore, withChanges } from '../../store/secret-store.ts'
@@ -61,6 +62,10 @@ export interface ConnectionsOptions {
   readonly localBootstrapServers: () => string
   /** URL of the local cluster's schema registry; null while it is not running. */
   readonly localSchemaRegistry: () => string | null
+  /** The credentials for the local cluster; null without security. */
+  readonly localAccess: () => ClientAccess | null
+  /** Undefined while masking is off. */
+  readonly masking: () => MaskingRules | undefined
   readonly recordActivity: RecordActivity
 }
 
@@ -153,6 +158,7 @@ export class Connections implements ClusterAccess {
       bootstrapServers: serversOf(profile),
       access: this.#openClients.get(connectionId)?.access ?? null,
       schemaRegistry: url === null ? null : { url, authorization },
+      masking: this.#options.masking(),
     }
   }
 
@@ -241,6 +247,7 @@ export class Connections implements ClusterAccess {
 
   /** Returns the settings for a client. If they are invalid, the connection has failed. @throws AppError invalid-input. */
   #accessOf(id: ConnectionId): ClientAccess | null {
+    if (id === LOCAL_CONNECTION_ID) return this.#options.localAccess()
     try {
       return clientAccessOf(this.#profile(id).security, this.#options.secrets.get(id))
     } catch (error) {

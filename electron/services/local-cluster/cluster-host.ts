@@ -3,7 +3,9 @@
  * demo, and notifies listeners about changes.
  */
 import {
+  type ClientAccess,
   DataDirectoryError,
+  internalAccessTo,
   KafkaError,
   type LocalCluster,
   NodeStartError,
@@ -28,6 +30,8 @@ export interface RunningDemo {
   stop(): Promise<void>
 }
 
+type InternalAccess = ReturnType<typeof internalAccessTo>
+
 export interface ClusterHostOptions {
   readonly clock: Clock
   readonly logger: Logger
@@ -36,10 +40,14 @@ export interface ClusterHostOptions {
   readonly port: number
   readonly onPortsMoved?: ((move: PortMove) => void) | undefined
   readonly brokerCount: () => number
-  readonly startDemo: (bootstrapServers: string) => RunningDemo
+  readonly startDemo: (access: InternalAccess) => RunningDemo
   /** Starts the schema registry of the cluster. Default: no registry. */
-  readonly startRegistry?: (bootstrapServers: readonly string[]) => Promise<RunningRegistry>
+  readonly startRegistry?: (access: InternalAccess) => Promise<RunningRegistry>
   readonly isDemoEnabled: boolean
+  /** Whether the cluster starts with TLS, SASL and ACLs. Default: false. */
+  readonly isSecured?: boolean
+  /** Called when `setSecured` has changed the setting. */
+  readonly onSecured?: (isSecured: boolean) => void
 }
 
 export class ClusterHost {
@@ -51,6 +59,7 @@ export class ClusterHost {
   #demo: RunningDemo | null = null
   #registry: RunningRegistry | null = null
   #isDemoEnabled: boolean
+  #isSecured: boolean
   #error: string | null = null
   /** Duration of the last start of the whole cluster. Starting single nodes does not change it. */
   #readyMs: number | null = null
@@ -60,6 +69,7 @@ export class ClusterHost {
   constructor(options: ClusterHostOptions) {
     this.#options = options
     this.#isDemoEnabled = options.isDemoEnabled
+    this.#isSecured = options.isSecured ?? false
     this.#stopTimer = options.clock.every(1_000, () => {
       if (this.#cluster === null || this.#cluster.state === 'stopped') return
       this.#recordTraffic(this.#cluster)
@@ -94,6 +104,14 @@ export class ClusterHost {
   /** URL of the schema registry; null while it is not running. */
   get schemaRegistry(): string | null {
     return this.#registry?.url ?? null
+  }
+
+  /** The credentials of `admin`; null without security. PLAIN also works after the SCRAM user was changed or deleted. */
+  get adminAccess(): ClientAccess | null {
+    const client = this.#cluster?.options.client ?? null
+    if (client === null) return null
+    const { username, password, authority } = client
+    return { sasl: { mechanism: 'PLAIN', username, password }, tls: { trusted: authority } }
   }
 
   status(): LocalClusterStatus {
@@ -139,6 +157,21 @@ export class ClusterHost {
     return this.#enqueue(async () => {
       await this.#stopClients()
       await this.#cluster?.stop()
+    })
+  }
+
+  /** Restarts the cluster with or without TLS, SASL and ACLs. The data stays. @throws AppError cluster-error. */
+  setSecured(isSecured: boolean): Promise<void> {
+    return this.#enqueue(async () => {
+      const brokerCount = this.#cluster?.options.brokerCount ?? this.#options.brokerCount()
+      this.#options.onSecured?.(isSecured)
+      this.#isSecured = isSecured
+      this.#error = null
+      await this.#close()
+      this.#notify() // closes the clients with the previous credentials
+      this.#cluster = this.#open(brokerCount)
+      await this.#startAll(this.#cluster)
+      this.#startDemo()
     })
   }
 
@@ -239,6 +272,7 @@ export class ClusterHost {
       dataDir: this.#options.dataDirectory,
       ephemeral: this.#options.isEphemeral,
       profile: 'fast',
+      security: this.#isSecured ? 'sasl_ssl' : undefined,
     })
     cluster.onChange(() => this.#notify())
     return cluster
@@ -252,11 +286,11 @@ export class ClusterHost {
   }
 
   /** The cluster is also useful without a registry, so a failure is only logged. */
-  async #startRegistry({ bootstrapServers }: LocalCluster): Promise<void> {
+  async #startRegistry(cluster: LocalCluster): Promise<void> {
     const { startRegistry, logger } = this.#options
     if (this.#registry !== null || startRegistry === undefined) return
     try {
-      this.#registry = await startRegistry(bootstrapServers.split(','))
+      this.#registry = await startRegistry(internalAccessTo(cluster))
     } catch (error) {
       logger.error('the schema registry did not start', { error: describeError(error) })
     }
@@ -279,7 +313,7 @@ export class ClusterHost {
   #startDemo(): void {
     const cluster = this.#cluster
     if (!this.#isDemoEnabled || this.#demo !== null || cluster === null || cluster.state === 'stopped') return
-    this.#demo = this.#options.startDemo(cluster.bootstrapServers)
+    this.#demo = this.#options.startDemo(internalAccessTo(cluster))
   }
 
   async #stopDemo(): Promise<void> {

@@ -1,4 +1,5 @@
 /** Converts the state of the supervisor for the contract. */
+import path from 'node:path'
 import type { LocalCluster } from '#broker'
 import type { LocalClusterStatus, LocalNode } from '#contract/local-cluster'
 
@@ -14,6 +15,7 @@ export function emptyStatus(options: {
     state: 'stopped',
     clusterId: null,
     bootstrapServers: '',
+    securityFolder: null,
     schemaRegistry: null,
     dataDirectory: options.dataDirectory,
     isEphemeral: options.isEphemeral,
@@ -32,10 +34,12 @@ export function emptyStatus(options: {
 }
 
 export function statusOf(cluster: LocalCluster): LocalClusterStatus {
+  const { client } = cluster.options
   return {
     state: cluster.state,
     clusterId: cluster.clusterId,
     bootstrapServers: cluster.bootstrapServers,
+    securityFolder: client === null ? null : path.dirname(client.propertiesFile),
     schemaRegistry: null,
     dataDirectory: cluster.directory.path,
     isEphemeral: cluster.options.isEphemeral,

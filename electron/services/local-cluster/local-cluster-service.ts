@@ -90,6 +90,10 @@ export function createLocalClusterService(
       await host.reset()
       return status()
     },
+    secure: async ({ isSecured }) => {
+      await host.setSecured(isSecured)
+      return status()
+    },
     demo: async ({ isEnabled }) => {
       await host.setDemo(isEnabled)
       return status()

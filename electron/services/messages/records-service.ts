@@ -9,9 +9,11 @@ import type { ImplementsArea } from '#contract/define'
 import { AppError } from '#contract/errors'
 import type { PayloadFormats, RecordDetail } from '#contract/messages'
 import { asAppErrors, type ClusterAddress, toAppError } from '../cluster-access.ts'
+import { Masker } from '../masker.ts'
 import type { SchemaDecoders } from '../schema-decoders.ts'
 import { exportParquet } from './export-parquet.ts'
 import { exportRecords } from './export-records.ts'
+import { maskDetail, maskPayload } from './mask-records.ts'
 import { partsOf, payloadOf } from './payload.ts'
 import type { readerContract } from './reader-contract.ts'
 import { readPayloads } from './record-payload.ts'
@@ -29,33 +31,33 @@ export interface RecordsServiceOptions {
 export type RecordsService = ImplementsArea<typeof readerContract.records>
 
 export function createRecordsService(options: RecordsServiceOptions): RecordsService {
+  const sourceOf = (address: ClusterAddress) => ({
+    client: options.clientFor(address),
+    schemas: options.schemasFor(address),
+    masker: address.masking === undefined ? null : new Masker(address.masking),
+  })
   return {
     scan: async function* ({ input, ...address }, { signal }) {
       try {
-        const source = { client: options.clientFor(address), schemas: options.schemasFor(address) }
-        yield* scan({ ...options, ...source, input, signal })
+        yield* scan({ ...options, ...sourceOf(address), input, signal })
       } catch (error) {
         if (!signal.aborted) throw toAppError(error, `Reading ${input.topic}`)
       }
     },
     export: async function* ({ input, format, filePath, ...address }, { signal }) {
       try {
-        const source = { client: options.clientFor(address), schemas: options.schemasFor(address) }
-        const target = { ...options, ...source, input, filePath, signal }
+        const target = { ...options, ...sourceOf(address), input, filePath, signal }
         yield* format === 'parquet' ? exportParquet(target) : exportRecords({ ...target, format })
       } catch (error) {
         if (!signal.aborted) throw toAppError(error, `Exporting ${input.topic}`)
       }
     },
     get: ({ address, formats, ...cluster }, { signal }) =>
-      asAppErrors(`Reading ${nameOf(address)}`, () =>
-        readDetail(options.clientFor(cluster), address, {
-          runtime: options,
-          signal,
-          formats,
-          schemas: options.schemasFor(cluster),
-        }),
-      ),
+      asAppErrors(`Reading ${nameOf(address)}`, async () => {
+        const { client, schemas, masker } = sourceOf(cluster)
+        const record = await readDetail(client, address, { runtime: options, signal, formats, schemas })
+        return masker === null ? record : maskDetail(record, masker)
+      }),
     readValue: async function* ({ address, formats, ...cluster }, { signal }) {
       const payload = await asAppErrors(`Reading ${nameOf(address)}`, async () => {
         const { record } = await findRecord(options.clientFor(cluster), address, { runtime: options, signal })
@@ -63,7 +65,9 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
         const payloads = await readPayloads(record, { topic: address.topic, formats, schemas })
         return payloads.whole('value')
       })
-      yield* partsOf(payload)
+      yield* partsOf(
+        cluster.masking === undefined ? payload : maskPayload(payload, new Masker(cluster.masking)),
+      )
     },
   }
 }

@@ -19,8 +19,10 @@ import type { Clock } from '#broker/base/clock'
 import type { Random } from '#broker/base/random'
 import type { SchemaKey } from '#broker/serde/schema-frame'
 import { AUTOMATIC_FORMATS, type RecordPreview, type ScanInput } from '#contract/messages'
+import { type Masker } from '../masker.ts'
 import type { SchemaDecoders } from '../schema-decoders.ts'
 import { DecodedRecord } from './decoded-record.ts'
+import { maskRow } from './mask-records.ts'
 import { compileExcerpts, type ExcerptSource } from './match-excerpt.ts'
 import { RecordMatcher } from './record-matcher.ts'
 import { rowOf } from './record-rows.ts'
@@ -78,6 +80,8 @@ export interface ScanRunOptions {
   readonly onChange: () => void
   /** Creates the row of a record. Default: `rowOf`. */
   readonly toRow?: typeof rowOf
+  /** Masks the rows. Conditions compare the original records. */
+  readonly masker?: Masker | null
 }
 
 export class ScanRun {
@@ -93,6 +97,7 @@ export class ScanRun {
   readonly #decoded: DecodedRecord
   readonly #onChange: () => void
   readonly #toRow: typeof rowOf
+  readonly #masker: Masker | null
   readonly #addExcerpt: ExcerptSource | null
   readonly #cursorOptions: CursorOptions
   readonly #cursors = new Map<PartitionReader, PartitionCursor>()
@@ -124,6 +129,7 @@ export class ScanRun {
     this.#schemas = options.schemas ?? null
     this.#decoded = new DecodedRecord(input.formats, this.#schemas)
     this.#onChange = options.onChange
+    this.#masker = options.masker ?? null
     this.#toRow = options.toRow ?? rowOf
     this.#addExcerpt = options.toRow === undefined ? compileExcerpts(input.filters) : null
     this.#cursorOptions = cursorOptionsFor(input, Math.max(1, plan.ranges.length))
@@ -265,6 +271,8 @@ export class ScanRun {
   /** Adds the excerpts of a search and the mark of an aborted transaction. */
   #completeRow(row: RecordPreview, record: RecordView, isAborted: boolean): RecordPreview {
     const marked = isAborted ? { ...row, isAborted } : row
+    // An excerpt can start inside of a hidden field, so masked rows have none.
+    if (this.#masker !== null) return maskRow(marked, this.#masker)
     if (this.#addExcerpt === null) return marked
     return {
       ...marked,

@@ -25,7 +25,7 @@ const MAX_BACKLOG_WAIT_MS = 1_000
 const MAX_ROWS_PER_EVENT = 1_000
 
 export interface ScanOptions
-  extends Pick<ScanRunOptions, 'client' | 'input' | 'clock' | 'random' | 'toRow' | 'schemas'> {
+  extends Pick<ScanRunOptions, 'client' | 'input' | 'clock' | 'random' | 'toRow' | 'masker' | 'schemas'> {
   readonly signal: AbortSignal
 }
 

@@ -1,12 +1,16 @@
 /** Area `settings`: reads and writes the settings, and notifies every window. */
 import type { AppServices } from '#contract'
 import type { SettingsStore } from '../../store/settings-store.ts'
+import { Masker } from '../masker.ts'
 import { watchValue } from '../watch.ts'
 
 export function createSettingsService(store: SettingsStore): AppServices['settings'] {
   return {
     get: async () => store.value,
-    update: async (change) => store.update(change),
+    update: async (change) => {
+      if (change.maskingRules !== undefined) void new Masker(change.maskingRules) // rejects invalid patterns
+      return store.update(change)
+    },
     watch: (_input, { signal }) =>
       watchValue(
         () => store.value,

@@ -10,6 +10,7 @@ import { Badge } from '../../ui/badge.tsx'
 import { IconButton } from '../../ui/button.tsx'
 import { KeyHint } from '../../ui/key-hint.tsx'
 import { useInspector } from '../../ui/slots.tsx'
+import { MaskingButton } from './masking-button.tsx'
 
 export interface TitleBarProps {
   readonly onOpenPalette: () => void
@@ -34,6 +35,7 @@ export function TitleBar({ onOpenPalette, onOpenHelp }: TitleBarProps) {
       </button>
       <div className="title-actions">
         <ChangesButton />
+        <MaskingButton />
         <JobsButton />
         <IconButton
           label={inspector.isOpen ? 'Close inspector' : 'Open inspector'}

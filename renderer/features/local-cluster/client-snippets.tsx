@@ -2,22 +2,29 @@ import { useState } from 'react'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
+import { passwordCommand, securedSnippets } from './secured-snippets.ts'
 import { SNIPPETS, type SnippetLanguage } from './snippets.ts'
 
 /** Shows the addresses of the cluster and code examples for Kafka clients, with copy buttons. */
 export function ClientSnippets({
   bootstrapServers,
   schemaRegistry,
+  securityFolder,
   onClose,
 }: {
   readonly bootstrapServers: string
   /** Null without a schema registry. */
   readonly schemaRegistry: string | null
+  /** Null for a cluster without security. */
+  readonly securityFolder: string | null
   readonly onClose: () => void
 }) {
   const [language, setLanguage] = useState<SnippetLanguage>('kcat')
   const snippet = SNIPPETS.find(({ id }) => id === language)
-  const text = snippet?.write(bootstrapServers) ?? ''
+  const text =
+    securityFolder === null
+      ? (snippet?.write(bootstrapServers) ?? '')
+      : securedSnippets(bootstrapServers, securityFolder)[language]
   return (
     <Dialog isOpen title="Connect a client" width={640} onClose={onClose}>
       <p className="row">
@@ -30,6 +37,15 @@ export function ClientSnippets({
           <span className="muted">Schema registry</span>
           <span className="mono">{schemaRegistry}</span>
           <CopyButton isSmall text={schemaRegistry} what="URL of the schema registry" />
+        </p>
+      )}
+      {securityFolder !== null && (
+        <p className="row">
+          <span className="muted">Password</span>
+          <span className="mono truncate bootstrap" title={passwordCommand(securityFolder)}>
+            {passwordCommand(securityFolder)}
+          </span>
+          <CopyButton isSmall text={passwordCommand(securityFolder)} what="command that sets the password" />
         </p>
       )}
       <Segmented

@@ -31,6 +31,7 @@ import { LogTail } from './log-tail.tsx'
 import { clusterMark, clusterText, startButton } from './node-mark.ts'
 import { NodeTable } from './node-table.tsx'
 import { useClusterActions } from './queries.ts'
+import { SecuritySwitch } from './security-switch.tsx'
 import { useLatestFailure } from './use-latest-failure.ts'
 import './local-cluster.css'
 
@@ -186,6 +187,7 @@ function ClusterButtons(props: ClusterButtonsProps) {
   const start = startButton(status)
   return (
     <>
+      <SecuritySwitch onSecured={props.onConnect} />
       <DemoSwitch status={status} actions={actions} />
       <Button
         icon={<Plug size={14} />}

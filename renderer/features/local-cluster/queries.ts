@@ -21,6 +21,7 @@ export function useClusterActions() {
       mutationFn: () => client.brokers.electPreferred({ connectionId: LOCAL_CONNECTION_ID }),
     }),
     reset: useMutation({ mutationFn: (confirmation: string) => client.localCluster.reset({ confirmation }) }),
+    secure: useMutation({ mutationFn: (isSecured: boolean) => client.localCluster.secure({ isSecured }) }),
     demo: useMutation({ mutationFn: (isEnabled: boolean) => client.localCluster.demo({ isEnabled }) }),
   }
 }

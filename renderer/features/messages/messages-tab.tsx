@@ -4,6 +4,7 @@ import type { RecordPreview } from '#contract/messages'
 import { RUN_HEADER } from '#contract/producing'
 import type { Condition } from '../../domain/record-filter/condition.ts'
 import { useSettings } from '../../domain/settings-context.tsx'
+import { useMaskingKey } from '../../domain/use-masking.ts'
 import { formatDateTime } from '../../lib/format-time.ts'
 import type { TopicTabProps } from '../../navigation/feature.ts'
 import { useSearchState } from '../../navigation/navigation.tsx'
@@ -37,7 +38,7 @@ export function MessagesTab(props: TopicTabProps) {
   const [{ produce }, setSearch] = useSearchState(Search)
   const messages = useMessages(props)
   const { view, scan, refresh, change } = messages
-  const [active, setActive] = usePageState<RecordPreview | null>('messages.record', null)
+  const [active, setActive] = usePageState<RecordPreview | null>(`messages.record${useMaskingKey()}`, null)
   // Another filter or range removes the row of the sent record.
   const [justSent, setJustSent] = useState<{
     readonly row: RecordPreview

@@ -7,6 +7,7 @@ import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { connectionKey } from '../../domain/queries.ts'
+import { HAS_RECORDS } from '../../domain/use-masking.ts'
 import { keyOf, type PartitionId } from './draft.ts'
 
 /** Parts of the query keys. */
@@ -31,6 +32,7 @@ export function useFirstRecords(positions: readonly Position[], isEnabled: boole
   const limited = positions.slice(0, MAX_FIRST_RECORDS)
   const { data } = useQuery({
     queryKey: [...connectionKey(connectionId), FIRSTS, limited],
+    meta: HAS_RECORDS,
     queryFn: async ({ signal }) => {
       const records = await client.offsets.firstRecords({ connectionId, positions: limited }, { signal })
       return new Map(limited.map((position, index) => [keyOf(position), records[index] ?? null]))
@@ -56,6 +58,7 @@ export function useNearbyRecords(
   const connectionId = useConnectionId()
   return useQuery({
     queryKey: [...connectionKey(connectionId), NEARBY, position, counts],
+    meta: HAS_RECORDS,
     queryFn: async ({ signal }): Promise<NearbyRecords> => {
       if (position === null) return { before: [], after: [] }
       const source = { client, connectionId, position, signal }

@@ -9,7 +9,7 @@ export const SETTINGS = {
     localBrokerCount: 'Brokers',
     demoData: 'Demo data',
   },
-  Messages: { scanLimit: 'Records per scan' },
+  Messages: { scanLimit: 'Records per scan', masking: 'Mask sensitive data' },
 } as const
 
 /** The settings for the command palette. */

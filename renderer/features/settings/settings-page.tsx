@@ -17,6 +17,7 @@ import { Page, PageScroll } from '../../ui/page.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { NumberField, Switch } from '../../ui/text-field.tsx'
 import { About } from './about.tsx'
+import { MaskingControls } from './masking-controls.tsx'
 import { SETTINGS } from './settings-list.ts'
 import './settings.css'
 
@@ -119,6 +120,13 @@ export function SettingsPage() {
                   if (scanLimit !== null && scanLimit >= 10 && scanLimit <= 100_000) set({ scanLimit })
                 }}
               />
+            </Setting>
+            <Setting
+              id="masking"
+              label={SETTINGS.Messages.masking}
+              help="Hides parts of records on the screen, in exports and in the clipboard."
+            >
+              <MaskingControls />
             </Setting>
           </Section>
           <Section title="Connections">

@@ -9,6 +9,7 @@ import { Failure } from '../../domain/describe-error.tsx'
 import { useMessagesTab } from '../../domain/messages-tab.ts'
 import { topicQueries } from '../../domain/queries.ts'
 import { useTopicSubjects } from '../../domain/topic-schemas.tsx'
+import { useMaskingKey } from '../../domain/use-masking.ts'
 import { Bytes, Count } from '../../domain/values.tsx'
 import { PageLink, useCurrentPage, useOpenPage, useSearchState } from '../../navigation/navigation.tsx'
 import { routes, type TopicTab } from '../../navigation/routes.ts'
@@ -142,10 +143,11 @@ function TabContent({
   readonly detail: TopicDetail | undefined
 }) {
   const MessagesTab = useMessagesTab()
+  const maskingKey = useMaskingKey()
   switch (tab) {
     case 'messages':
       return MessagesTab === null || detail === undefined ? null : (
-        <MessagesTab topic={name} partitionCount={detail.partitions.length} />
+        <MessagesTab key={maskingKey} topic={name} partitionCount={detail.partitions.length} />
       )
     case 'partitions':
       return <PartitionsTab detail={detail} />

@@ -3,6 +3,7 @@ import type { AppClient } from '#contract'
 import type { Payload, PayloadFormats, RecordDetail, ValuePart } from '#contract/messages'
 import type { ConnectionId } from '#contract/values'
 import { connectionKey } from '../../../domain/queries.ts'
+import { HAS_RECORDS } from '../../../domain/use-masking.ts'
 
 export interface RecordAddress {
   readonly topic: string
@@ -13,7 +14,12 @@ export interface RecordAddress {
 }
 
 /** Records never change, so they are cached without expiry. The topic id distinguishes recreated topics. */
-const OPTIONS = { staleTime: Number.POSITIVE_INFINITY, gcTime: 60_000, retry: false } as const
+const OPTIONS = {
+  staleTime: Number.POSITIVE_INFINITY,
+  gcTime: 60_000,
+  retry: false,
+  meta: HAS_RECORDS,
+} as const
 
 /** A record with only the beginning of a large value. */
 export function recordStartQuery(client: AppClient, connectionId: ConnectionId, address: RecordAddress) {

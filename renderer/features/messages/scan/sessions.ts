@@ -6,14 +6,22 @@ import { ScanSession } from './scan-session.ts'
 const MAX_SESSIONS = 12
 
 const sessions = new Map<string, ScanSession>()
+/** The masking with which the sessions have read their records. */
+let sessionsMaskingKey = ''
 
 onTabClosed((path) => {
   sessions.get(path)?.clear()
   sessions.delete(path)
 })
 
-/** Returns the scan of the tab with this path. */
-export function sessionOf(path: string): ScanSession {
+/** Returns the scan of the tab with this path. After a change of the masking, all scans start again. */
+export function sessionOf(path: string, maskingKey: string): ScanSession {
+  if (maskingKey !== sessionsMaskingKey) {
+    // React calls this function while it renders, and a store must not change then.
+    for (const outdated of sessions.values()) queueMicrotask(() => outdated.clear())
+    sessions.clear()
+    sessionsMaskingKey = maskingKey
+  }
   const session = sessions.get(path) ?? new ScanSession()
   sessions.delete(path)
   sessions.set(path, session)

@@ -1,5 +1,6 @@
 import { useEffect, useMemo } from 'react'
 import { useClient } from '../../../bridge/client-context.tsx'
+import { useMaskingKey } from '../../../domain/use-masking.ts'
 import { useStore } from '../../../lib/create-store.ts'
 import { useCurrentPage } from '../../../navigation/navigation.tsx'
 import type { ScanSnapshot, ScanStart } from './scan-session.ts'
@@ -20,7 +21,8 @@ export interface Scan extends ScanSnapshot {
 export function useScan(request: ScanStart | null): Scan {
   const client = useClient()
   const { path } = useCurrentPage()
-  const session = useMemo(() => sessionOf(path), [path])
+  const maskingKey = useMaskingKey()
+  const session = useMemo(() => sessionOf(path, maskingKey), [path, maskingKey])
   const snapshot = useStore(session.store)
   useEffect(() => {
     if (request !== null) session.show(client, request)

@@ -1,0 +1,33 @@
+import { expect, it } from 'vitest'
+import { Masker } from './masker.ts'
+
+const masker = new Masker({
+  fields: ['*password', 'address'],
+  patterns: ['\\w+@\\w+\\.org', '4111[ \\d]{12,}'],
+})
+
+it.each([
+  ['a field at any depth', '{"a":[{"dbPassword" : "x\\",y"}]}', '{"a":[{"dbPassword" :"••••"}]}'],
+  [
+    'an object, and keeps large numbers',
+    '{"address":{"a":["}"]},"id":9007199254740993}',
+    '{"address":"••••","id":9007199254740993}',
+  ],
+  ['an incomplete value', '{"password":"hun', '{"password":"••••"'],
+  [
+    'escaped names and values',
+    '{"\\u0070assword":1,"to":"a\\u0040b.org"}',
+    '{"\\u0070assword":"••••","to":"••••"}',
+  ],
+  ['a number', '[4111111111111111,2]', '["••••",2]'],
+  ['JSON in a string', '{"after":"{\\"password\\":1}"}', '{"after":"{\\"password\\":\\"••••\\"}"}'],
+  ['JSON in a log line', '[INFO] a@b.org {"password":1}', '[INFO] •••• {"password":"••••"}'],
+  ['plain text', 'card 4111 1111 1111 1111.', 'card ••••.'],
+  ['nothing else', '{ "note": "password", "n": 1.0 }', '{ "note": "password", "n": 1.0 }'],
+])('masks %s', (_, text, masked) => {
+  expect(masker.mask(text)).toBe(masked)
+})
+
+it('names an invalid pattern', () => {
+  expect(() => new Masker({ fields: [], patterns: ['(a'] })).toThrow('The pattern (a is invalid')
+})

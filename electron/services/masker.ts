@@ -1,0 +1,121 @@
+/**
+ * Hides sensitive parts of texts. Valid JSON stays valid, and its other values do not change. The JSON can be
+ * incomplete, as in a preview. The time is linear in the length of the text for every rule, because patterns use RE2.
+ */
+import { RE2JS } from 're2js'
+import { describeError } from '#broker/base/logger'
+import { AppError } from '#contract/errors'
+import type { MaskingRules } from '#contract/settings'
+
+/** Replaces a hidden value. It does not reveal the length of the value. */
+export const MASK = '••••'
+
+/** Maximum number of field names whose result is cached. */
+const MAX_CACHED_NAMES = 10_000
+
+export class Masker {
+  readonly #fields: readonly RE2JS[]
+  readonly #patterns: readonly RE2JS[]
+  readonly #isHiddenByName = new Map<string, boolean>()
+
+  /** @throws AppError invalid-input for an invalid pattern. */
+  constructor({ fields, patterns }: MaskingRules) {
+    this.#fields = fields.map((field) =>
+      compile(
+        `(?is)${field
+          .split('*')
+          .map((part) => RE2JS.quote(part))
+          .join('.*')}`,
+      ),
+    )
+    this.#patterns = patterns.map(compile)
+  }
+
+  /** Returns true if the whole value of a field or header with this name is hidden. */
+  hidesField(name: string): boolean {
+    const isHidden = this.#isHiddenByName.get(name) ?? this.#fields.some((field) => field.matches(name))
+    if (this.#isHiddenByName.size < MAX_CACHED_NAMES) this.#isHiddenByName.set(name, isHidden)
+    return isHidden
+  }
+
+  /** Masks JSON or other text. Fields are also found in JSON inside of a string or a log line. */
+  mask(text: string): string {
+    const jsonStart = text.search(/^\s*(\[\s*[-\d"[{]|")|\{\s*"/)
+    if (jsonStart < 0) return this.#maskMatches(text)
+    return this.#maskMatches(text.slice(0, jsonStart)) + this.#maskJson(text.slice(jsonStart))
+  }
+
+  #maskMatches(text: string): string {
+    return this.#patterns.reduce(
+      (masked, pattern) => (pattern.test(masked) ? pattern.matcher(masked).replaceAll(MASK) : masked),
+      text,
+    )
+  }
+
+  #maskJson(text: string): string {
+    let masked = ''
+    let name = ''
+    for (let start = 0, end = 0; start < text.length; start = end) {
+      end = endOfToken(text, start)
+      const token = text.slice(start, end)
+      if (token === ':' && this.hidesField(name)) {
+        end = endOfValue(text, end)
+        masked += `:"${MASK}"`
+      } else if (token.startsWith('"')) {
+        name = contentOf(token)
+        const content = this.mask(name)
+        masked += content === name ? token : JSON.stringify(content)
+      } else {
+        const content = PUNCTUATION.includes(token) ? token : this.#maskMatches(token)
+        masked += content === token ? token : JSON.stringify(content.trim())
+      }
+    }
+    return masked
+  }
+}
+
+const PUNCTUATION = '{}[]:,'
+
+/** A token is a punctuation mark, a string, or the text between them. */
+function endOfToken(text: string, start: number): number {
+  let end = start + 1
+  if (PUNCTUATION.includes(text.charAt(start))) return end
+  if (text[start] === '"') {
+    while (end < text.length && text[end] !== '"') end += text[end] === '\\' ? 2 : 1
+    return end + 1
+  }
+  while (end < text.length && text[end] !== '"' && !PUNCTUATION.includes(text.charAt(end))) end += 1
+  return end
+}
+
+function endOfValue(text: string, start: number): number {
+  let depth = 0
+  for (let index = start; index < text.length; index = endOfToken(text, index)) {
+    const character = text.charAt(index)
+    if (depth === 0 && ',}]'.includes(character)) return index
+    if ('{['.includes(character)) depth += 1
+    if ('}]'.includes(character)) depth -= 1
+  }
+  return text.length
+}
+
+const ESCAPES: Readonly<Record<string, string>> = { b: '\b', f: '\f', n: '\n', r: '\r', t: '\t' }
+
+/** Decodes a JSON string. Unlike `JSON.parse`, accepts a string without its end. */
+function contentOf(token: string): string {
+  return token
+    .slice(1, token.endsWith('"') ? -1 : undefined)
+    .replace(/\\(u[\da-fA-F]{4}|.)/g, (_, code: string) =>
+      code.length > 1 ? String.fromCharCode(Number.parseInt(code.slice(1), 16)) : (ESCAPES[code] ?? code),
+    )
+}
+
+function compile(pattern: string): RE2JS {
+  try {
+    return RE2JS.compile(pattern)
+  } catch (error) {
+    throw new AppError('invalid-input', `The pattern ${pattern} is invalid: ${describeError(error)}`, {
+      cause: error,
+    })
+  }
+}

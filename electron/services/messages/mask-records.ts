@@ -1,0 +1,62 @@
+/** Masks records before they leave the reader thread. Binary payloads are hidden completely, because no rule can read them. */
+import type { Payload, PayloadPreview, RecordDetail, RecordPreview } from '#contract/messages'
+import { MASK, type Masker } from '../masker.ts'
+import { type ExportRow, isExportRow } from './export-row.ts'
+
+/** Masks a row of the grid or of an export. */
+export function maskRow(row: RecordPreview, masker: Masker): RecordPreview | ExportRow {
+  const masked = { ...row, key: maskPreview(row.key, masker), value: maskPreview(row.value, masker) }
+  if (!isExportRow(row)) return masked
+  const headers = row.headers.map(({ key, value }) => ({
+    key,
+    value: masker.hidesField(key) ? HIDDEN : maskPreview(value, masker),
+  }))
+  return { ...masked, headers }
+}
+
+export function maskDetail(record: RecordDetail, masker: Masker): RecordDetail {
+  return {
+    ...record,
+    key: maskPayload(record.key, masker),
+    value: maskPayload(record.value, masker),
+    headers: record.headers.map(({ key, value }) => ({
+      key,
+      value: masker.hidesField(key) ? withBytes({ ...value, ...HIDDEN }) : maskPayload(value, masker),
+    })),
+  }
+}
+
+/** Also replaces the bytes, because the page can show and save them. */
+export function maskPayload(payload: Payload, masker: Masker): Payload {
+  if (payload.kind === 'null') return payload
+  if (payload.text === null) return withBytes({ ...payload, ...HIDDEN, isPartial: false })
+  const text = maskText(payload.text, masker, payload.isPartial)
+  return text === payload.text ? payload : withBytes({ ...payload, text })
+}
+
+const HIDDEN = { kind: 'text', text: MASK } as const
+
+function withBytes(payload: Payload & { readonly text: string }): Payload {
+  const bytes = Buffer.from(payload.text)
+  return {
+    ...payload,
+    base64: bytes.toString('base64'),
+    sizeBytes: payload.isPartial === true ? payload.sizeBytes : bytes.length,
+  }
+}
+
+function maskPreview<
+  Preview extends Pick<PayloadPreview, 'kind' | 'text'> & { readonly isTruncated?: boolean },
+>(preview: Preview, masker: Masker): Preview {
+  if (preview.kind === 'binary') return { ...preview, ...HIDDEN }
+  return { ...preview, text: maskText(preview.text, masker, preview.isTruncated) }
+}
+
+/** A pattern does not match a value that is cut off. Up to this number of its characters are removed. */
+const CUT_VALUE_CHARACTERS = 256
+
+function maskText(text: string, masker: Masker, isTruncated = false): string {
+  const masked = masker.mask(text)
+  if (!isTruncated) return masked
+  return masked.slice(0, Math.max(masked.lastIndexOf('"') + 1, masked.length - CUT_VALUE_CHARACTERS))
+}

@@ -1,0 +1,22 @@
+import { useMutation } from '@tanstack/react-query'
+import { useClient } from '../bridge/client-context.tsx'
+import { useSettings } from './settings-context.tsx'
+
+export const MASKING_SHORTCUT = 'mod+shift+h'
+
+/** The `meta` of queries whose results contain records. The results are removed when the masking changes. */
+export const HAS_RECORDS = { hasRecords: true } as const
+
+/** Changes when the masking changes. Records that were read with another key must not be shown. */
+export function useMaskingKey(): string {
+  const { isMasking, maskingRules } = useSettings().settings
+  return isMasking ? JSON.stringify(maskingRules) : ''
+}
+
+/** The state changes only after the services have saved it, so that the next read is masked. */
+export function useMasking(): { readonly isMasking: boolean; readonly toggle: () => void } {
+  const client = useClient()
+  const { isMasking } = useSettings().settings
+  const { mutate } = useMutation({ mutationFn: () => client.settings.update({ isMasking: !isMasking }) })
+  return { isMasking, toggle: () => mutate() }
+}

@@ -1,0 +1,43 @@
+import { useState } from 'react'
+import { errorMessage } from '../../domain/describe-error.tsx'
+import { useSettings } from '../../domain/settings-context.tsx'
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
+import { Switch } from '../../ui/text-field.tsx'
+import { useClusterActions } from './queries.ts'
+
+/** Turns TLS, SASL and ACLs on and off, after a confirmation. */
+export function SecuritySwitch({ onSecured }: { readonly onSecured: () => void }) {
+  const { isLocalClusterSecured } = useSettings().settings
+  const { secure } = useClusterActions()
+  const [wantsSecurity, setWantsSecurity] = useState<boolean | null>(null)
+  const close = () => {
+    setWantsSecurity(null)
+    secure.reset()
+  }
+  const onSuccess = () => {
+    close()
+    if (wantsSecurity === true) onSecured()
+  }
+  return (
+    <span className="cluster-demo">
+      <Switch label="Secure this cluster" isChecked={isLocalClusterSecured} onChange={setWantsSecurity} />
+      {wantsSecurity !== null && (
+        <ConfirmDialog
+          title={wantsSecurity ? 'Secure this cluster' : 'Turn off security'}
+          confirmLabel="Restart cluster"
+          isBusy={secure.isPending}
+          problem={secure.isError ? errorMessage(secure.error) : null}
+          onCancel={close}
+          onConfirm={() => secure.mutate(wantsSecurity, { onSuccess })}
+        >
+          <p className="secondary">
+            {wantsSecurity
+              ? 'Clients then need TLS and a password (SASL_SSL), and the brokers check ACLs. Loupe creates the certificates and the super user admin, and shows the settings for your clients.'
+              : 'Clients then connect without TLS and without a password, and may do everything. Users and ACLs apply again when you secure the cluster.'}
+          </p>
+          <p className="secondary">The cluster restarts. Topics, records and offsets stay.</p>
+        </ConfirmDialog>
+      )}
+    </span>
+  )
+}

@@ -1,0 +1,75 @@
+import { useMutation } from '@tanstack/react-query'
+import { useState } from 'react'
+import { useClient } from '../../bridge/client-context.tsx'
+import { errorMessage } from '../../domain/describe-error.tsx'
+import { useSettings } from '../../domain/settings-context.tsx'
+import { useMasking } from '../../domain/use-masking.ts'
+import { Button } from '../../ui/button.tsx'
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
+import { Switch, TextArea } from '../../ui/text-field.tsx'
+
+export function MaskingControls() {
+  const { isMasking, toggle } = useMasking()
+  const [isEditing, setIsEditing] = useState(false)
+  return (
+    <div className="row">
+      <Button isSmall onClick={() => setIsEditing(true)}>
+        Rules…
+      </Button>
+      <Switch ariaLabel="Mask sensitive data" isChecked={isMasking} onChange={toggle} />
+      {isEditing && <RulesDialog onClose={() => setIsEditing(false)} />}
+    </div>
+  )
+}
+
+function RulesDialog({ onClose }: { readonly onClose: () => void }) {
+  const client = useClient()
+  const { maskingRules } = useSettings().settings
+  const [fields, setFields] = useState(maskingRules.fields.join(', '))
+  const [patterns, setPatterns] = useState(maskingRules.patterns.join('\n'))
+  const save = useMutation({
+    mutationFn: () =>
+      client.settings.update({
+        maskingRules: { fields: rulesOf(fields, /[,\n]/), patterns: rulesOf(patterns, /\n/) },
+      }),
+    onSuccess: onClose,
+  })
+  return (
+    <ConfirmDialog
+      title="Masking rules"
+      confirmLabel="Save"
+      isBusy={save.isPending}
+      problem={save.isError ? errorMessage(save.error) : null}
+      onCancel={onClose}
+      onConfirm={() => save.mutate()}
+    >
+      <TextArea
+        label="Fields and headers"
+        help="Names at any depth, without their path, separated by commas. * matches any characters."
+        isData
+        autoFocus
+        rows={4}
+        value={fields}
+        onChange={setFields}
+      />
+      <TextArea
+        label="Patterns"
+        help="One regular expression per line. Every match in a key, value or header is hidden."
+        isData
+        rows={4}
+        value={patterns}
+        onChange={setPatterns}
+      />
+      <p className="secondary">
+        Binary data is hidden completely. Filters still search the original records.
+      </p>
+    </ConfirmDialog>
+  )
+}
+
+function rulesOf(text: string, separator: RegExp): string[] {
+  return text
+    .split(separator)
+    .map((rule) => rule.trim())
+    .filter((rule) => rule !== '')
+}
