@@ -80,6 +80,9 @@ export const AclListing = z.discriminatedUnion('state', [
 ])
 export type AclListing = z.infer<typeof AclListing>
 
+/** The ACLs of a cluster that lists them. */
+export type ListedAcls = Extract<AclListing, { state: 'listed' }>
+
 /** Asks whether a principal may use an operation on a resource. */
 export const AccessQuestion = z.object({
   principal: Principal,
@@ -110,6 +113,59 @@ export const AccessAnswer = z.object({
 })
 export type AccessAnswer = z.infer<typeof AccessAnswer>
 
+/** An operation that is allowed, or that an ACL denies. */
+export const Grant = z.object({
+  operation: AclOperation,
+  isAllowed: z.boolean(),
+  /** The ACL that decides. Null if the resource has no ACLs and everybody may use it. */
+  acl: Acl.nullable(),
+})
+export type Grant = z.infer<typeof Grant>
+
+/** Maximum number of principals multiplied by resources in one request. */
+export const MAX_MATRIX_CELLS = 2_400
+
+/** Asks what several principals may do with several resources. */
+export const MatrixQuestion = z
+  .object({
+    resourceType: AclResourceType,
+    names: z.array(ResourceName),
+    principals: z.array(z.string().max(1_024)),
+    /** With `*`, the answer also has the operations that are allowed only from some hosts. */
+    host: Host,
+  })
+  .refine(
+    ({ names, principals }) => names.length * principals.length <= MAX_MATRIX_CELLS,
+    'Too many principals and resources.',
+  )
+export type MatrixQuestion = z.infer<typeof MatrixQuestion>
+
+/** What one principal may do. It has one cell for each requested resource. The cells of a super user are empty. */
+export const MatrixRow = z.object({
+  principal: z.string(),
+  isSuperUser: z.boolean(),
+  cells: z.array(z.array(Grant)),
+})
+export type MatrixRow = z.infer<typeof MatrixRow>
+
+/** The operations that Kafka checks for each type of resource. Source: AclEntry. */
+export const OPERATIONS: Readonly<Record<AclResourceType, readonly [AclOperation, ...AclOperation[]]>> = {
+  TOPIC: ['READ', 'WRITE', 'CREATE', 'DELETE', 'ALTER', 'DESCRIBE', 'DESCRIBE_CONFIGS', 'ALTER_CONFIGS'],
+  GROUP: ['READ', 'DELETE', 'DESCRIBE', 'DESCRIBE_CONFIGS', 'ALTER_CONFIGS'],
+  CLUSTER: [
+    'DESCRIBE',
+    'CREATE',
+    'ALTER',
+    'DESCRIBE_CONFIGS',
+    'ALTER_CONFIGS',
+    'CLUSTER_ACTION',
+    'IDEMPOTENT_WRITE',
+  ],
+  TRANSACTIONAL_ID: ['WRITE', 'DESCRIBE'],
+  DELEGATION_TOKEN: ['DESCRIBE'],
+  USER: ['CREATE_TOKENS', 'DESCRIBE_TOKENS'],
+}
+
 /** Area `acls`. Changes of ACLs are in the area `changes`. */
 export const acls = {
   list: query({
@@ -117,6 +173,12 @@ export const acls = {
     input: z.object({ connectionId: ConnectionId }),
     output: AclListing,
     errors: ['not-connected', 'timeout', 'broker-error'],
+  }),
+  matrix: query({
+    doc: 'Decides about all operations for each principal and resource. Fails with `unsupported` if the ACLs cannot be listed.',
+    input: z.object({ connectionId: ConnectionId, question: MatrixQuestion }),
+    output: z.array(MatrixRow),
+    errors: ['unsupported', 'not-connected', 'timeout', 'broker-error'],
   }),
   ask: query({
     doc: 'Decides with the current ACLs whether a principal may use an operation. Fails with `unsupported` if the ACLs cannot be listed.',
@@ -164,4 +226,44 @@ export function resourceText({
 export function aclKey(acl: Acl): string {
   const { principal, host, permission, operation, resourceType, pattern, resourceName } = acl
   return JSON.stringify([principal, resourceType, pattern, resourceName, permission, host, operation])
+}
+
+/** The option of kafka-acls.sh for each type of resource. */
+export const RESOURCE_FLAGS: Readonly<Record<Acl['resourceType'], string>> = {
+  TOPIC: '--topic',
+  GROUP: '--group',
+  CLUSTER: '--cluster',
+  TRANSACTIONAL_ID: '--transactional-id',
+  DELEGATION_TOKEN: '--delegation-token',
+  USER: '--user-principal',
+}
+
+/** Returns the tool and its arguments, without the bootstrap servers. */
+export function aclCommand(action: '--add' | '--remove', acl: Acl): readonly string[] {
+  const { principal, host, permission, operation, resourceType, pattern, resourceName } = acl
+  const prefix = permission === 'ALLOW' ? '--allow' : '--deny'
+  return [
+    'kafka-acls.sh',
+    action,
+    ...(action === '--remove' ? ['--force'] : []), // otherwise, the tool asks for a confirmation
+    `${prefix}-principal`,
+    principal,
+    ...(host === ANY_NAME ? [] : [`${prefix}-host`, host]),
+    '--operation',
+    kafkaName(operation),
+    RESOURCE_FLAGS[resourceType],
+    ...(resourceType === 'CLUSTER' ? [] : [resourceName]),
+    ...(pattern === 'PREFIXED' ? ['--resource-pattern-type', 'prefixed'] : []),
+  ]
+}
+
+/** Returns the ACL as a sentence without its principal, for example `Read on topics orders*, from any host`. */
+export function aclText(acl: Acl): string {
+  const host = acl.host === ANY_NAME ? 'any host' : acl.host
+  return `${kafkaName(acl.operation)} on ${resourceText(acl)}, from ${host}`
+}
+
+/** The principals of all ACLs, and the super users. */
+export function principalsOf({ acls, superUsers }: ListedAcls): readonly string[] {
+  return [...new Set([...acls.map(({ principal }) => principal), ...(superUsers ?? [])])].sort()
 }

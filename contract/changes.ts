@@ -5,7 +5,9 @@
 import { z } from 'zod'
 import { Acl } from './acls.ts'
 import { mutation, query, stream } from './define.ts'
+import { entityText, QuotaEntity, QuotaName } from './quotas.ts'
 import { CompatibilityLevel, RegistryMode, SchemaText, SubjectName } from './schemas.ts'
+import { ScramMechanism, UserName } from './users.ts'
 import { Confirmation, ConnectionId } from './values.ts'
 
 /** Maximum number of changes in a plan, and in one call. */
@@ -62,6 +64,23 @@ export const ClusterChange = z.discriminatedUnion('type', [
   }),
   z.object({ type: z.literal('createAcl'), acl: Acl }),
   z.object({ type: z.literal('deleteAcl'), acl: Acl }),
+  z.object({
+    type: z.literal('quota'),
+    entity: QuotaEntity,
+    quota: QuotaName,
+    /** Null removes the quota. */
+    value: z.number().min(0).nullable(),
+  }),
+  /** Creates the user if it does not exist. */
+  z.object({
+    type: z.literal('setPassword'),
+    user: UserName,
+    mechanism: ScramMechanism,
+    /** The plan and the activity log never contain it. The service keeps a staged password in memory. */
+    password: z.string().min(1).max(1_000).optional(),
+  }),
+  /** Removes all passwords of a user. */
+  z.object({ type: z.literal('deleteUser'), user: UserName }),
 ])
 export type ClusterChange = z.infer<typeof ClusterChange>
 
@@ -148,15 +167,21 @@ export const changes = {
   }),
 } as const
 
-/** The name of the topic or subject, or the principal; null if the change applies to the whole schema registry. */
+/** The name of the changed object; null if the change applies to the whole schema registry. */
 export function objectNameOf(change: ClusterChange): string | null {
   if ('acl' in change) return change.acl.principal
+  if ('entity' in change) return entityText(change.entity)
+  if ('user' in change) return change.user
   return 'topic' in change ? change.topic : change.subject
 }
 
 /** True if the change deletes an object permanently. The user types a name to confirm it. */
 export function isDeletion(change: ClusterChange): boolean {
-  return change.type === 'deleteTopic' || (change.type === 'deleteSchema' && change.isPermanent)
+  return (
+    change.type === 'deleteTopic' ||
+    change.type === 'deleteUser' ||
+    (change.type === 'deleteSchema' && change.isPermanent)
+  )
 }
 
 /**

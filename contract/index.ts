@@ -12,6 +12,7 @@ import { localCluster } from './local-cluster.ts'
 import { messages } from './messages.ts'
 import { offsets } from './offsets.ts'
 import { producing } from './producing.ts'
+import { quotas } from './quotas.ts'
 import { schemas } from './schemas.ts'
 import { settings } from './settings.ts'
 import { sql } from './sql.ts'
@@ -37,6 +38,7 @@ export const contract = {
   sql,
   acls,
   users,
+  quotas,
   changes,
   jobs,
   activity,

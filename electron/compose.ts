@@ -31,6 +31,7 @@ import { ReaderThread } from './services/messages/reader-thread.ts'
 import { createOffsetsService } from './services/offsets/offsets-service.ts'
 import { SNAPSHOTS_SCHEMA, Snapshots } from './services/offsets/snapshots.ts'
 import { ProducingService } from './services/producing/producing-service.ts'
+import { createQuotasService } from './services/quotas/quotas-service.ts'
 import { schemasContract } from './services/schemas/schemas-contract.ts'
 import { createSchemasService } from './services/schemas/schemas-service.ts'
 import { ServiceThread } from './services/service-thread.ts'
@@ -190,6 +191,7 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
       history: createHistoryService({ store: historyStore, clock, last: (id) => sampler.last(id) }),
       transactions: createTransactionsService(connections, clock),
       acls: createAclsService(connections),
+      quotas: createQuotasService(connections),
       users: createUsersService(connections),
       schemas: createSchemasService(connections, schemas),
       changes: createChangesService(connections, {

@@ -14,6 +14,7 @@ import { connectionsIn, PLAINTEXT } from '../testing/connections-fixture.ts'
 import { createAclsService } from './acls/acls-service.ts'
 import { createChangesService } from './changes/changes-service.ts'
 import type { ActivityRecord } from './cluster-access.ts'
+import { createQuotasService } from './quotas/quotas-service.ts'
 import { createUsersService } from './users/users-service.ts'
 
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-acls-'))
@@ -211,7 +212,7 @@ it('decides like the broker', async () => {
 
 it('sets the password of a user, replaces it and deletes the user', async () => {
   const users = createUsersService(connections)
-  const user = { connectionId: admin, name: 'alice' }
+  const user = 'alice'
   const mechanism = 'SCRAM-SHA-256'
   let loginCount = 0
   const logIn = async (password: string) => {
@@ -234,20 +235,39 @@ it('sets the password of a user, replaces it and deletes the user', async () => 
   }
   const namesOf = async () => (await users.list({ connectionId: admin }, context()))?.map(({ name }) => name)
 
-  await users.setPassword({ ...user, mechanism, password: 'first-secret' }, context())
+  const change = { type: 'setPassword', user, mechanism } as const
+  await changes.stage({ connectionId: admin, changes: [{ ...change, password: 'first-secret' }] }, context())
+  expect(new PlanStore(dataDirectory, silentLogger).get(admin)).toEqual([change])
+  expect(await apply(change)).toMatchObject([{ state: 'done', undo: { type: 'deleteUser', user } }])
   await expect.poll(() => logIn('first-secret')).toBe('accepted')
   expect(await users.list({ connectionId: admin }, context())).toContainEqual({
     name: 'alice',
     mechanisms: [mechanism],
   })
-  await users.setPassword({ ...user, mechanism, password: 'second-secret' }, context())
+  expect(await apply(change)).toMatchObject([{ error: expect.stringContaining('enter the password again') }])
+  await apply({ ...change, password: 'second-secret' })
   await expect.poll(() => logIn('first-secret')).toBe('rejected')
   expect(await logIn('second-secret')).toBe('accepted')
 
-  await users.delete(user, context())
+  await apply({ type: 'deleteUser', user })
   await expect.poll(namesOf).not.toContain('alice')
   expect(await logIn('second-secret')).toBe('rejected')
-  expect(activity.filter(({ objectName }) => objectName === 'alice')).toHaveLength(3)
+  expect(activity.filter(({ objectName }) => objectName === 'alice')).toHaveLength(4)
   expect(JSON.stringify(activity)).not.toContain('-secret')
   expect(await users.list({ connectionId: anonymous }, context())).toBeNull()
+})
+
+it('sets a quota and undoes the change', async () => {
+  const listQuotas = () => createQuotasService(connections).list({ connectionId: admin }, context())
+  const entity = { user: 'billing', 'client-id': null }
+  const change = { type: 'quota', entity, quota: 'producer_byte_rate', value: 1_024 } as const
+  const undo = { ...change, value: null }
+  expect(await apply(change)).toMatchObject([{ state: 'done', undo }])
+  expect(activity.at(-1)?.command).toContain(
+    '--entity-type users --entity-name billing --entity-type clients --entity-default --add-config producer_byte_rate=1024',
+  )
+  await expect.poll(listQuotas).toEqual([{ entity, values: { producer_byte_rate: 1_024 } }])
+  expect(await apply({ ...change, entity: { ip: null } })).toMatchObject([{ state: 'failed' }])
+  await apply(undo)
+  await expect.poll(listQuotas).toEqual([])
 })

@@ -38,7 +38,7 @@ export const pageRoutes = {
 } as const satisfies Record<string, PageRoute>
 
 /** The tabs on the page of a topic. The address contains these names. */
-export type TopicTab = 'messages' | 'partitions' | 'configuration' | 'consumers'
+export type TopicTab = 'messages' | 'partitions' | 'configuration' | 'consumers' | 'access'
 
 /** The tabs on the page of a subject of the schema registry. */
 export type SchemaTab = 'versions' | 'evolve' | 'references' | 'usage'
@@ -66,8 +66,14 @@ export const routes = {
     subject: string,
     search: { readonly tab?: SchemaTab; readonly version?: number } = {},
   ): Target => linkTo(pageRoutes.schema, { connectionId, subject }, search),
-  acls: (connectionId: string, search: { readonly dialog?: 'add'; readonly q?: string } = {}): Target =>
-    linkTo(pageRoutes.acls, { connectionId }, search),
+  acls: (
+    connectionId: string,
+    search: {
+      readonly view?: 'acls' | 'users' | 'quotas'
+      readonly dialog?: 'add'
+      readonly q?: string
+    } = {},
+  ): Target => linkTo(pageRoutes.acls, { connectionId }, search),
   brokers: (connectionId: string, search: { readonly broker?: number } = {}): Target =>
     linkTo(pageRoutes.brokers, { connectionId }, search),
   localCluster: (): Target => linkTo(pageRoutes.localCluster),

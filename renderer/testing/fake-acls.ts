@@ -46,6 +46,8 @@ export function fakeAcls({ cluster, simulateRequest }: FakeContext): AppClient['
         allowsWithoutAcl: false,
       }
     },
+    matrix: async ({ question: { principals, names } }) =>
+      principals.map((principal) => ({ principal, isSuperUser: false, cells: names.map(() => []) })),
     ask: async (_, options) => {
       await simulateRequest(options?.signal)
       return {

@@ -1,6 +1,7 @@
 import type { AppClient } from '#contract'
-import { type Acl, aclKey } from '#contract/acls'
+import { aclKey } from '#contract/acls'
 import { type ChangePreview, type ClusterChange, objectNameOf } from '#contract/changes'
+import { AppError } from '#contract/errors'
 import { describeAclChange } from './fake-acls.ts'
 import type { FakeContext } from './fake-context.ts'
 import { pauseMs } from './fake-stream.ts'
@@ -44,6 +45,8 @@ export function fakeChanges({ cluster, simulateRequest }: FakeContext): AppClien
   }
   const describe = (item: ClusterChange): ChangePreview => {
     if ('acl' in item) return { target: targetOf(item), ...describeAclChange(item) }
+    if ('user' in item || 'entity' in item)
+      throw new AppError('unsupported', 'The preview cannot change users and quotas.')
     if (!('topic' in item)) return describeSchemaChange(item)
     const topic = cluster.topics.get(item.topic)
     const base = { target: targetOf(item), objectName: item.topic, problem: null }
@@ -127,7 +130,7 @@ function targetOf(change: ClusterChange): string {
   return `${change.type}/${objectNameOf(change) ?? ''}${property}`
 }
 
-function describeSchemaChange(item: Exclude<ClusterChange, { topic: string } | { acl: Acl }>): ChangePreview {
+function describeSchemaChange(item: Extract<ClusterChange, { subject: unknown }>): ChangePreview {
   const base = {
     target: targetOf(item),
     objectName: item.subject ?? 'schema registry',

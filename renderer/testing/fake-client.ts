@@ -66,6 +66,9 @@ export function createFakeClient(options: FakeClientOptions = {}): AppClient {
     topics: fakeTopics(context),
     schemas: fakeSchemas(context),
     acls: fakeAcls(context),
+    quotas: {
+      list: async () => [{ entity: { user: 'billing' }, values: { producer_byte_rate: 1_048_576 } }],
+    },
     users: fakeUsers(context),
     sql: fakeSql(),
     changes: fakeChanges(context),

@@ -17,7 +17,10 @@ export function fakeLocalCluster(context: FakeContext): LocalClusterArea {
 
 function clusterCalls(
   context: FakeContext,
-): Pick<LocalClusterArea, 'status' | 'watch' | 'start' | 'stop' | 'reset' | 'demo' | 'traffic' | 'logs'> {
+): Pick<
+  LocalClusterArea,
+  'status' | 'watch' | 'start' | 'stop' | 'reset' | 'secure' | 'demo' | 'traffic' | 'logs'
+> {
   const { cluster, notifier } = context
   return {
     status: async () => statusOf(context),

@@ -14,15 +14,5 @@ export function fakeUsers({ cluster, simulateRequest }: FakeContext): AppClient[
       await simulateRequest(options?.signal)
       return [...users.values()]
     },
-    setPassword: async ({ name, mechanism }) => {
-      await simulateRequest()
-      users.set(name, { name, mechanisms: [mechanism] })
-      return {}
-    },
-    delete: async ({ name }) => {
-      await simulateRequest()
-      users.delete(name)
-      return {}
-    },
   }
 }

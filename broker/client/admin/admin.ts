@@ -5,6 +5,7 @@
 import type { Int64 } from '../../base/int64.ts'
 import type { Acl } from '../../security/acl.ts'
 import type { ScramName } from '../../security/sasl/scram.ts'
+import { type DescribeClientQuotasResponseEntry } from '../../wire/generated/describe-client-quotas.ts'
 import type { KafkaError } from '../../wire/kafka-error.ts'
 import type {
   BrokerAddress,
@@ -66,6 +67,10 @@ export interface Admin {
   createAcls(acls: readonly Acl[], options?: CallOptions): Promise<readonly (KafkaError | null)[]>
   /** Deletes exactly these ACLs. Returns the error of each ACL, or null. A missing ACL is not an error. */
   deleteAcls(acls: readonly Acl[], options?: CallOptions): Promise<readonly (KafkaError | null)[]>
+  /** Returns the quotas of all entities. Rejects with UNSUPPORTED_VERSION before Kafka 2.6. */
+  listQuotas(options?: CallOptions): Promise<readonly DescribeClientQuotasResponseEntry[]>
+  /** Sets or removes one quota. */
+  alterQuota(change: QuotaChange, options?: CallOptions): Promise<void>
   /** Returns the users with SCRAM credentials. Rejects with UNSUPPORTED_VERSION before Kafka 2.7. */
   listScramUsers(options?: CallOptions): Promise<readonly ScramUser[]>
   /** Sets a password for one mechanism. Creates the user if it does not exist. Rejects with KafkaError. */
@@ -498,4 +503,12 @@ export interface OffsetToCommit extends TopicPartition {
   readonly offset: Int64
   readonly leaderEpoch?: number
   readonly metadata?: string
+}
+
+/** A change of one quota, such as `producer_byte_rate`. */
+export interface QuotaChange {
+  readonly entity: DescribeClientQuotasResponseEntry['entity']
+  readonly key: string
+  /** Null removes the quota. */
+  readonly value: number | null
 }

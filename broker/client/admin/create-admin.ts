@@ -10,6 +10,7 @@ import { describeLogDirs } from './log-dirs-admin.ts'
 import { listOffsets } from './offsets-admin.ts'
 import { describePlacement } from './placement-admin.ts'
 import { describeQuorum, findController, unregisterBroker } from './quorum-admin.ts'
+import { alterQuota, listQuotas } from './quotas-admin.ts'
 import { alterReassignments, listReassignments } from './reassignments-admin.ts'
 import { deleteScramCredential, listScramUsers, setScramPassword } from './scram-admin.ts'
 import {
@@ -39,6 +40,8 @@ export function createAdmin(core: ClientCore): Admin {
     describeAcls: (options) => describeAcls(core, core.scope(options)),
     createAcls: (acls, options) => createAcls(core, acls, core.scope(options)),
     deleteAcls: (acls, options) => deleteAcls(core, acls, core.scope(options)),
+    listQuotas: (options) => listQuotas(core, core.scope(options)),
+    alterQuota: (change, options) => alterQuota(core, change, core.scope(options)),
     listScramUsers: (options) => listScramUsers(core, core.scope(options)),
     setScramPassword: (credential, options) => setScramPassword(core, credential, core.scope(options)),
     deleteScramCredential: (credential, options) =>

@@ -1,10 +1,11 @@
 /** Area `acls`: lists the ACLs of a cluster, and decides who may do what. */
 import { type KafkaClient, KafkaError } from '#broker'
 import type { AppServices } from '#contract'
-import { type Acl, type AclListing, aclKey } from '#contract/acls'
+import { type Acl, type AclListing, aclKey, type ListedAcls } from '#contract/acls'
 import { AppError } from '#contract/errors'
 import { fromKafkaAcl } from '../acl-values.ts'
 import { asAppErrors, type ClusterAccess } from '../cluster-access.ts'
+import { accessMatrix } from './access-matrix.ts'
 import { decideAccess } from './decide-access.ts'
 
 const SUPER_USERS = 'super.users'
@@ -14,18 +15,23 @@ export function createAclsService(access: ClusterAccess): AppServices['acls'] {
   return {
     list: ({ connectionId }, { signal }) =>
       asAppErrors('Listing the ACLs', () => listAcls(access.client(connectionId), signal)),
-    ask: ({ connectionId, question }, { signal }) =>
-      asAppErrors('Reading the ACLs', async () => {
-        const listing = await listAcls(access.client(connectionId), signal)
-        if (listing.state === 'listed') return decideAccess(listing, question)
-        throw new AppError(
-          'unsupported',
-          listing.state === 'denied'
-            ? 'The user of this connection may not list ACLs. It needs the operation Describe on the cluster.'
-            : 'This cluster has no authorizer, so every client may do everything.',
-        )
-      }),
+    ask: async ({ connectionId, question }, { signal }) =>
+      decideAccess(await requireAcls(access.client(connectionId), signal), question),
+    matrix: async ({ connectionId, question }, { signal }) =>
+      accessMatrix(await requireAcls(access.client(connectionId), signal), question),
   }
+}
+
+/** @throws AppError unsupported if the ACLs cannot be listed. */
+async function requireAcls(client: KafkaClient, signal: AbortSignal): Promise<ListedAcls> {
+  const listing = await asAppErrors('Reading the ACLs', () => listAcls(client, signal))
+  if (listing.state === 'listed') return listing
+  throw new AppError(
+    'unsupported',
+    listing.state === 'denied'
+      ? 'The user of this connection may not list ACLs. It needs the operation Describe on the cluster.'
+      : 'This cluster has no authorizer, so every client may do everything.',
+  )
 }
 
 async function listAcls(client: KafkaClient, signal: AbortSignal): Promise<AclListing> {
@@ -63,7 +69,7 @@ function sortAcls(acls: readonly Acl[]): Acl[] {
 async function readAuthorizerSettings(
   client: KafkaClient,
   signal: AbortSignal,
-): Promise<Pick<Extract<AclListing, { state: 'listed' }>, 'superUsers' | 'allowsWithoutAcl'>> {
+): Promise<Pick<ListedAcls, 'superUsers' | 'allowsWithoutAcl'>> {
   const { brokers } = await client.metadata({ topics: [], signal })
   const [broker] = brokers
   const unknown = { superUsers: null, allowsWithoutAcl: null }

@@ -1,13 +1,11 @@
 /** Decides whether a principal may use an operation, with the rules of the broker's authorizer. */
 import { type AccessDecision, Authorizer } from '#broker/security/authorizer'
-import type { AccessAnswer, AccessQuestion, Acl, AclListing } from '#contract/acls'
+import type { AccessAnswer, AccessQuestion, Acl, ListedAcls } from '#contract/acls'
 import { fromKafkaAcl, toKafkaAcl } from '../acl-values.ts'
-
-type Listing = Extract<AclListing, { state: 'listed' }>
 
 /** If the cluster does not report its super users or its default, decides as for Kafka's default values. */
 export function decideAccess(
-  { acls, superUsers, allowsWithoutAcl }: Pick<Listing, 'acls' | 'superUsers' | 'allowsWithoutAcl'>,
+  { acls, superUsers, allowsWithoutAcl }: Pick<ListedAcls, 'acls' | 'superUsers' | 'allowsWithoutAcl'>,
   question: AccessQuestion,
 ): AccessAnswer {
   const decide = (considered: readonly Acl[], superUserNames: readonly string[]): AccessDecision =>

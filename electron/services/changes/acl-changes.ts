@@ -1,9 +1,10 @@
 /** Creates and deletes single ACLs. */
-import { type Acl, ANY_NAME, aclKey, kafkaName, resourceText } from '#contract/acls'
+import { type Acl, ANY_NAME, aclCommand, aclKey, kafkaName, resourceText } from '#contract/acls'
 import type { ClusterChange } from '#contract/changes'
 import { fromKafkaAcl, toKafkaAcl } from '../acl-values.ts'
-import { kafkaCommand, toAppError } from '../cluster-access.ts'
+import { kafkaCommand } from '../cluster-access.ts'
 import type { ChangeContext, ChangeHandler, ChangeText } from './change-handler.ts'
+import { readOrExplain } from './read-or-explain.ts'
 
 type AclChange = Extract<ClusterChange, { acl: Acl }>
 
@@ -38,14 +39,8 @@ async function describeAll(
 
 /** Returns the keys of all ACLs, or the reason why they cannot be read. */
 async function readKeys({ client, signal }: ChangeContext): Promise<ReadonlySet<string> | string> {
-  try {
-    const acls = await client.admin.describeAcls({ signal })
-    return new Set(acls.flatMap((acl) => fromKafkaAcl(acl) ?? []).map(aclKey))
-  } catch (error) {
-    if (signal.aborted) throw error
-    const converted = toAppError(error, 'Reading the ACLs')
-    return converted instanceof Error ? converted.message : String(converted)
-  }
+  const acls = await readOrExplain('Reading the ACLs', client.admin.describeAcls({ signal }), signal)
+  return typeof acls === 'string' ? acls : new Set(acls.flatMap((acl) => fromKafkaAcl(acl) ?? []).map(aclKey))
 }
 
 function describeOne(
@@ -80,31 +75,4 @@ function consequenceOf(isCreation: boolean, { permission }: Acl): string {
   if (permission === 'DENY')
     return isCreation ? 'Is stronger than every ACL that allows it.' : 'ACLs that allow it apply again.'
   return isCreation ? 'Applies immediately.' : 'Clients that need this ACL fail immediately.'
-}
-
-const RESOURCE_OPTIONS: Readonly<Record<Acl['resourceType'], string>> = {
-  TOPIC: '--topic',
-  GROUP: '--group',
-  CLUSTER: '--cluster',
-  TRANSACTIONAL_ID: '--transactional-id',
-  DELEGATION_TOKEN: '--delegation-token',
-  USER: '--user-principal',
-}
-
-function aclCommand(action: '--add' | '--remove', acl: Acl): readonly string[] {
-  const { principal, host, permission, operation, resourceType, pattern, resourceName } = acl
-  const prefix = permission === 'ALLOW' ? '--allow' : '--deny'
-  return [
-    'kafka-acls.sh',
-    action,
-    ...(action === '--remove' ? ['--force'] : []), // otherwise, the tool asks for a confirmation
-    `${prefix}-principal`,
-    principal,
-    ...(host === ANY_NAME ? [] : [`${prefix}-host`, host]),
-    '--operation',
-    kafkaName(operation),
-    RESOURCE_OPTIONS[resourceType],
-    ...(resourceType === 'CLUSTER' ? [] : [resourceName]),
-    ...(pattern === 'PREFIXED' ? ['--resource-pattern-type', 'prefixed'] : []),
-  ]
 }

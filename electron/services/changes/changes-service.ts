@@ -22,11 +22,14 @@ import { addPartitions } from './add-partitions.ts'
 import type { ChangeContext, ChangeHandler, ChangeText } from './change-handler.ts'
 import { deleteSchema } from './delete-schema.ts'
 import { deleteTopic } from './delete-topic.ts'
+import { quota } from './quota.ts'
 import { registerSchema } from './register-schema.ts'
 import { restoreSchema } from './restore-schema.ts'
 import { schemaCompatibility } from './schema-compatibility.ts'
 import { schemaMode } from './schema-mode.ts'
+import { StagedPasswords, withoutPassword } from './staged-passwords.ts'
 import { topicConfig } from './topic-config.ts'
+import { deleteUser, setPassword } from './user-changes.ts'
 
 type Handlers = {
   readonly [Type in ClusterChange['type']]: ChangeHandler<Extract<ClusterChange, { type: Type }>>
@@ -43,6 +46,9 @@ const HANDLERS: Handlers = {
   schemaMode,
   createAcl,
   deleteAcl,
+  quota,
+  setPassword,
+  deleteUser,
 }
 
 /** The cast is safe, because `HANDLERS` has the handler of each type. TypeScript cannot infer this. */
@@ -65,6 +71,7 @@ export function createChangesService(
   access: ClusterAccess,
   { plans, nameOf, clock }: ChangesOptions,
 ): Changes {
+  const passwords = new StagedPasswords()
   const contextOf = (
     connectionId: ConnectionId,
     changes: readonly ClusterChange[],
@@ -72,11 +79,12 @@ export function createChangesService(
   ): ChangeContext => ({
     client: access.client(connectionId),
     address: access.address(connectionId),
-    changes,
+    changes: changes.map((change) => passwords.restore(connectionId, change)),
     clock,
     signal,
   })
   const unstage = (connectionId: ConnectionId, targets: ReadonlySet<string>) => {
+    passwords.remove(connectionId, targets)
     const plan = plans.get(connectionId)
     const kept = plan.filter((change) => !targets.has(targetOf(change)))
     if (kept.length < plan.length) plans.put(connectionId, kept)
@@ -93,7 +101,8 @@ export function createChangesService(
       for (const change of changes) byTarget.set(targetOf(change), change)
       if (byTarget.size > MAX_CHANGES)
         throw new AppError('invalid-input', `At most ${MAX_CHANGES} changes can be staged. Apply some first.`)
-      plans.put(connectionId, [...byTarget.values()])
+      const plan = [...byTarget.values()].map((change) => passwords.keep(connectionId, change))
+      plans.put(connectionId, plan)
       return {}
     },
     unstage: async ({ connectionId, targets }) => {
@@ -107,11 +116,9 @@ export function createChangesService(
       }),
     apply: (input, { signal }) =>
       asAppErrors('Applying the changes', async () => {
-        const { connectionId, confirmation } = input
+        const { connectionId } = input
         const changes = input.changes.map(({ change }) => change)
-        const objectName = confirmationNameOf(changes, nameOf(connectionId))
-        const action = changes.length === 1 ? 'make this change' : `make ${changes.length} changes`
-        access.guard({ connectionId, action, objectName, confirmation })
+        guardAll(access, input, nameOf(connectionId))
         const results = await applyAll(access, input, contextOf(connectionId, changes, signal))
         unstage(
           connectionId,
@@ -120,6 +127,15 @@ export function createChangesService(
         return results
       }),
   }
+}
+
+/** @throws AppError read-only, confirmation-required. */
+function guardAll(access: ClusterAccess, input: ApplyInput, connectionName: string): void {
+  const { connectionId, confirmation } = input
+  const changes = input.changes.map(({ change }) => change)
+  const objectName = confirmationNameOf(changes, connectionName)
+  const action = changes.length === 1 ? 'make this change' : `make ${changes.length} changes`
+  access.guard({ connectionId, action, objectName, confirmation })
 }
 
 /** Reads the current values for all changes, in their order. */
@@ -172,7 +188,7 @@ async function applyAll(
       results.set(index, { target, state: 'skipped', error, undo: null })
       continue
     }
-    const error = await applyOne(item, text, context)
+    const error = await applyOne({ ...item, change: context.changes[index] ?? item.change }, text, context)
     if (!isLast(index) && error !== null) haveOthersWorked = false
     const undo = error === null ? await undoOf(item.change, text, context) : null
     access.record({
@@ -184,7 +200,7 @@ async function applyAll(
       error,
       command: text.command,
       undo,
-      ...(error === null ? { change: item.change } : {}),
+      ...(error === null ? { change: withoutPassword(item.change) } : {}),
     })
     results.set(index, {
       target,

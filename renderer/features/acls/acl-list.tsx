@@ -1,8 +1,9 @@
 import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { useMemo, useRef, useState } from 'react'
-import type { Acl } from '#contract/acls'
+import type { Acl, ListedAcls } from '#contract/acls'
 import { useClient } from '../../bridge/client-context.tsx'
+import { aclQueries } from '../../domain/acl-queries.ts'
 import { Age } from '../../domain/age.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { errorMessage } from '../../domain/describe-error.tsx'
@@ -21,7 +22,7 @@ import { AskBar } from './ask-bar.tsx'
 import { aclColumns } from './columns.tsx'
 import { DecisionSteps } from './decision-steps.tsx'
 import { DeleteDialog } from './delete-dialog.tsx'
-import { aclQueries } from './queries.ts'
+import { AclMatrix } from './matrix/acl-matrix.tsx'
 import { EMPTY_QUESTION, questionOf, toQuestion } from './question.ts'
 import { SelectionActions } from './selection-actions.tsx'
 
@@ -31,13 +32,15 @@ const NO_SELECTION: ReadonlySet<string> = new Set()
 
 export interface AclListProps {
   /** Undefined while the ACLs are loading. */
-  readonly acls: readonly Acl[] | undefined
+  readonly listing: ListedAcls | undefined
+  readonly isMatrix: boolean
   readonly principals: readonly string[]
   readonly updatedAtMs: number
 }
 
-/** The question about a permission, and the list of ACLs by principal or by resource. */
-export function AclList({ acls, principals, updatedAtMs }: AclListProps) {
+/** The question about a permission, and the ACLs as a matrix, by principal or by resource. */
+export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListProps) {
+  const acls = listing?.acls
   const [order, setOrder] = usePageState<keyof typeof aclColumns>('order', 'principal')
   const [filter, setFilter] = useFilterText()
   const [selected, setSelected] = usePageState('selected', NO_SELECTION)
@@ -73,69 +76,73 @@ export function AclList({ acls, principals, updatedAtMs }: AclListProps) {
         )}
       </AskBar>
       <div className="acl-panes">
-        <div className="acl-table">
-          <div className="list-head">
-            <div className="list-row acl-toolbar">
-              <FilterBox
-                label="Filter ACLs"
-                placeholder="Principal or resource"
-                width={240}
-                value={filter}
-                onChange={setFilter}
-                onLeave={() => table.current?.focus()}
-              />
-              {chosen.length === 0 ? (
-                <Segmented
-                  label="Order of the ACLs"
-                  value={order}
-                  onChange={setOrder}
-                  options={[
-                    { value: 'principal', label: 'By principal' },
-                    { value: 'resource', label: 'By resource' },
-                  ]}
+        {isMatrix && listing !== undefined && listing.acls.length > 0 ? (
+          <AclMatrix listing={listing} draft={draft} onAsk={setDraft} onDelete={setDeleted} />
+        ) : (
+          <div className="acl-table">
+            <div className="list-head">
+              <div className="list-row acl-toolbar">
+                <FilterBox
+                  label="Filter ACLs"
+                  placeholder="Principal or resource"
+                  width={240}
+                  value={filter}
+                  onChange={setFilter}
+                  onLeave={() => table.current?.focus()}
                 />
-              ) : (
-                <SelectionActions
-                  acls={chosen}
-                  onDelete={() => setDeleted(chosen)}
-                  onClear={() => setSelected(NO_SELECTION)}
-                />
-              )}
+                {chosen.length === 0 ? (
+                  <Segmented
+                    label="Order of the ACLs"
+                    value={order}
+                    onChange={setOrder}
+                    options={[
+                      { value: 'principal', label: 'By principal' },
+                      { value: 'resource', label: 'By resource' },
+                    ]}
+                  />
+                ) : (
+                  <SelectionActions
+                    acls={chosen}
+                    onDelete={() => setDeleted(chosen)}
+                    onClear={() => setSelected(NO_SELECTION)}
+                  />
+                )}
+              </div>
             </div>
+            <DataTable
+              key={order}
+              ref={table}
+              label="ACLs"
+              rows={rows}
+              rowKey={({ key }) => key}
+              columns={aclColumns[order]}
+              storageKey={`acls.${order}`}
+              defaultSort={{ columnId: order, isDescending: false }}
+              isLoading={acls === undefined}
+              empty={<NoAcls isFiltered={filter !== ''} onClear={() => setFilter('')} />}
+              onOpen={(row) => setDraft(questionOf(row.acls[0]))}
+              rowMenu={(row) => [
+                {
+                  id: 'ask',
+                  label: 'Check this permission',
+                  onSelect: () => setDraft(questionOf(row.acls[0])),
+                },
+                'divider',
+                {
+                  id: 'delete',
+                  label: 'Delete…',
+                  isDanger: true,
+                  disabledReason: readOnlyReason,
+                  onSelect: () => setDeleted(row.acls),
+                },
+              ]}
+              selection={{ selected, onChange: setSelected }}
+            />
           </div>
-          <DataTable
-            key={order}
-            ref={table}
-            label="ACLs"
-            rows={rows}
-            rowKey={({ key }) => key}
-            columns={aclColumns[order]}
-            storageKey={`acls.${order}`}
-            defaultSort={{ columnId: order, isDescending: false }}
-            isLoading={acls === undefined}
-            empty={<NoAcls isFiltered={filter !== ''} onClear={() => setFilter('')} />}
-            onOpen={(row) => setDraft(questionOf(row.acls[0]))}
-            rowMenu={(row) => [
-              {
-                id: 'ask',
-                label: 'Check this permission',
-                onSelect: () => setDraft(questionOf(row.acls[0])),
-              },
-              'divider',
-              {
-                id: 'delete',
-                label: 'Delete…',
-                isDanger: true,
-                disabledReason: readOnlyReason,
-                onSelect: () => setDeleted(row.acls),
-              },
-            ]}
-            selection={{ selected, onChange: setSelected }}
-          />
-        </div>
+        )}
         {result !== undefined && <DecisionSteps {...result} />}
       </div>
-      {updatedAtMs > 0 && <Scope shown={rows} all={all} updatedAtMs={updatedAtMs} />}
+      {updatedAtMs > 0 && <Scope shown={isMatrix ? all : rows} all={all} updatedAtMs={updatedAtMs} />}
       {deleted.length > 0 && (
         <DeleteDialog
           acls={deleted}

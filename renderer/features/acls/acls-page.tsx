@@ -1,7 +1,9 @@
 import { useQuery } from '@tanstack/react-query'
 import { z } from 'zod'
-import type { AclListing } from '#contract/acls'
+import { type ListedAcls, principalsOf } from '#contract/acls'
 import { useClient } from '../../bridge/client-context.tsx'
+import { aclQueries } from '../../domain/acl-queries.ts'
+import { WithoutAuthorizer, WithoutPermission } from '../../domain/acl-states.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { Failure } from '../../domain/describe-error.tsx'
 import { useGuardedAction } from '../../domain/guarded-action.tsx'
@@ -11,65 +13,76 @@ import { Button } from '../../ui/button.tsx'
 import { Figure, Page } from '../../ui/page.tsx'
 import { TabPanel, Tabs } from '../../ui/tabs.tsx'
 import { AclList } from './acl-list.tsx'
-import { WithoutAuthorizer, WithoutPermission } from './acl-states.tsx'
 import { AddDialog } from './add-dialog.tsx'
-import { aclQueries } from './queries.ts'
+import { QuotaList } from './quotas/quota-list.tsx'
+import { TransferMenu } from './transfer/transfer-menu.tsx'
 import { UserList } from './user-list.tsx'
 import './acls.css'
 
 const Search = z.object({
-  view: z.enum(['acls', 'users']).catch('acls'),
+  view: z.enum(['matrix', 'acls', 'users', 'quotas']).catch('matrix'),
   dialog: z.enum(['add']).optional().catch(undefined),
 })
 
 const TABS_ID = 'acls'
+const ADD_LABELS = { matrix: 'Add ACLs', acls: 'Add ACLs', users: 'Add user', quotas: 'Add quota' } as const
 
-/** Who may do what, and the users of the cluster. */
+/** Who may do what, and the users and quotas of the cluster. */
 export function AclsPage() {
   const client = useClient()
   const connectionId = useConnectionId()
   const list = useQuery(aclQueries.list(client, connectionId))
   const users = useQuery(aclQueries.users(client, connectionId))
+  const quotas = useQuery(aclQueries.quotas(client, connectionId))
   const [{ view, dialog }, setSearch] = useSearchState(Search)
   const { readOnlyReason } = useGuardedAction()
   const listed = list.data?.state === 'listed' ? list.data : undefined
   const principals = listed === undefined ? [] : principalsOf(listed)
   const closeDialog = () => setSearch({ dialog: undefined })
-  const canAdd = view === 'users' ? Array.isArray(users.data) : listed !== undefined
+  const shown = { matrix: list, acls: list, users, quotas }[view]
+  const showsAcls = view === 'matrix' || view === 'acls'
+  const canAdd = showsAcls ? listed !== undefined : Array.isArray(shown.data)
   return (
     <Page
       title="ACLs"
       views={
         <Tabs
           id={TABS_ID}
-          label="ACLs and users"
+          label="ACLs, users and quotas"
           value={view}
           onChange={(next) => setSearch({ view: next })}
           options={[
-            { value: 'acls', label: 'ACLs', ...(listed === undefined ? {} : { count: listed.acls.length }) },
+            { value: 'matrix', label: 'Matrix' },
+            { value: 'acls', label: 'List', ...(listed === undefined ? {} : { count: listed.acls.length }) },
             { value: 'users', label: 'Users', ...(users.data ? { count: users.data.length } : {}) },
+            { value: 'quotas', label: 'Quotas', ...(quotas.data ? { count: quotas.data.length } : {}) },
           ]}
         />
       }
-      readAtMs={view === 'users' ? users.dataUpdatedAt : list.dataUpdatedAt}
+      readAtMs={shown.dataUpdatedAt}
       summary={
-        view === 'acls' &&
+        showsAcls &&
         listed !== undefined && <AclsSummary listing={listed} principalCount={principals.length} />
       }
       actions={
         canAdd && (
-          <Button
-            variant="primary"
-            disabledReason={readOnlyReason}
-            onClick={() => setSearch({ dialog: 'add' })}
-          >
-            {view === 'users' ? 'Add user' : 'Add ACLs'}
-          </Button>
+          <>
+            <Button
+              variant="primary"
+              disabledReason={readOnlyReason}
+              onClick={() => setSearch({ dialog: 'add' })}
+            >
+              {ADD_LABELS[view]}
+            </Button>
+            {showsAcls && listed !== undefined && <TransferMenu acls={listed.acls} />}
+          </>
         )
       }
     >
       <TabPanel id={TABS_ID} value={view}>
-        {view === 'users' ? (
+        {view === 'quotas' ? (
+          <QuotaList isAdding={dialog === 'add'} onAdded={closeDialog} />
+        ) : view === 'users' ? (
           <UserList acls={listed?.acls} isAdding={dialog === 'add'} onAdded={closeDialog} />
         ) : list.data === undefined && list.isError ? (
           <Failure what="ACLs" error={list.error} onRetry={() => void list.refetch()} />
@@ -78,24 +91,22 @@ export function AclsPage() {
         ) : list.data?.state === 'no-authorizer' ? (
           <WithoutAuthorizer />
         ) : (
-          <AclList acls={listed?.acls} principals={principals} updatedAtMs={list.dataUpdatedAt} />
+          <AclList
+            listing={listed}
+            isMatrix={view === 'matrix'}
+            principals={principals}
+            updatedAtMs={list.dataUpdatedAt}
+          />
         )}
       </TabPanel>
-      {view === 'acls' && dialog === 'add' && listed !== undefined && (
+      {showsAcls && dialog === 'add' && listed !== undefined && (
         <AddDialog existing={listed.acls} principals={principals} onClose={closeDialog} />
       )}
     </Page>
   )
 }
 
-type Listed = Extract<AclListing, { state: 'listed' }>
-
-/** The principals of all ACLs, and the super users. */
-function principalsOf({ acls, superUsers }: Listed): readonly string[] {
-  return [...new Set([...acls.map(({ principal }) => principal), ...(superUsers ?? [])])].sort()
-}
-
-function AclsSummary(props: { readonly listing: Listed; readonly principalCount: number }) {
+function AclsSummary(props: { readonly listing: ListedAcls; readonly principalCount: number }) {
   const { unknownCount, allowsWithoutAcl } = props.listing
   return (
     <>

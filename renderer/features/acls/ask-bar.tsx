@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import type { ReactNode } from 'react'
 import type { AccessAnswer, AccessQuestion, AclResourceType } from '#contract/acls'
+import { OPERATIONS } from '#contract/acls'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { groupQueries, topicQueries } from '../../domain/queries.ts'
@@ -8,7 +9,7 @@ import { StateDot } from '../../ui/badge.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { SuggestField } from '../../ui/suggest-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
-import { OPERATIONS, operationFor, RESOURCE_OPTIONS, toOperationOptions } from './operations.ts'
+import { operationFor, RESOURCE_OPTIONS, toOperationOptions } from './operations.ts'
 import { type QuestionDraft, reasonOf } from './question.ts'
 
 export interface AskBarProps {

@@ -1,9 +1,7 @@
-import { type Acl, aclKey, kafkaName } from '#contract/acls'
+import type { Acl } from '#contract/acls'
 import { ChangeDialog } from '../../domain/change-dialog.tsx'
-import { formatInteger, plural } from '../../lib/format-number.ts'
-import { aclText } from './question.ts'
-
-const SHOWN_ACLS = 8
+import { plural } from '../../lib/format-number.ts'
+import { AclPreview } from './acl-preview.tsx'
 
 export interface DeleteDialogProps {
   readonly acls: readonly Acl[]
@@ -28,16 +26,7 @@ export function DeleteDialog({ acls, onClose, onDeleted }: DeleteDialogProps) {
           : 'ACLs that allow these operations apply again.'}{' '}
         You can undo the deletion.
       </p>
-      <ul className="acl-preview" aria-label="ACLs to delete">
-        {acls.slice(0, SHOWN_ACLS).map((acl) => (
-          <li key={aclKey(acl)}>
-            <span className="mono">{acl.principal}</span>: {kafkaName(acl.permission)} {aclText(acl)}
-          </li>
-        ))}
-        {acls.length > SHOWN_ACLS && (
-          <li className="muted">and {formatInteger(acls.length - SHOWN_ACLS)} more</li>
-        )}
-      </ul>
+      <AclPreview label="ACLs to delete" acls={acls} />
     </ChangeDialog>
   )
 }

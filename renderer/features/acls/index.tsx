@@ -26,5 +26,17 @@ function useCommands({ connectionId, openPage }: CommandContext): readonly Comma
       disabledReason: readOnlyReason,
       run: () => openPage(routes.acls(connectionId, { dialog: 'add' })),
     },
+    {
+      id: 'acl.users',
+      title: 'Show users',
+      keywords: 'scram password',
+      run: () => openPage(routes.acls(connectionId, { view: 'users' })),
+    },
+    {
+      id: 'acl.quotas',
+      title: 'Show quotas',
+      keywords: 'throttle limit rate',
+      run: () => openPage(routes.acls(connectionId, { view: 'quotas' })),
+    },
   ]
 }

@@ -1,22 +1,11 @@
-import { type Acl, type AclOperation, AclResourceType, kafkaName, resourceNoun } from '#contract/acls'
-
-/** The operations that Kafka checks for each type of resource. Source: AclEntry. */
-export const OPERATIONS: Readonly<Record<AclResourceType, readonly [AclOperation, ...AclOperation[]]>> = {
-  TOPIC: ['READ', 'WRITE', 'CREATE', 'DELETE', 'ALTER', 'DESCRIBE', 'DESCRIBE_CONFIGS', 'ALTER_CONFIGS'],
-  GROUP: ['READ', 'DELETE', 'DESCRIBE', 'DESCRIBE_CONFIGS', 'ALTER_CONFIGS'],
-  CLUSTER: [
-    'DESCRIBE',
-    'CREATE',
-    'ALTER',
-    'DESCRIBE_CONFIGS',
-    'ALTER_CONFIGS',
-    'CLUSTER_ACTION',
-    'IDEMPOTENT_WRITE',
-  ],
-  TRANSACTIONAL_ID: ['WRITE', 'DESCRIBE'],
-  DELEGATION_TOKEN: ['DESCRIBE'],
-  USER: ['CREATE_TOKENS', 'DESCRIBE_TOKENS'],
-}
+import {
+  type Acl,
+  type AclOperation,
+  AclResourceType,
+  kafkaName,
+  OPERATIONS,
+  resourceNoun,
+} from '#contract/acls'
 
 export function toOperationOptions<T extends Acl['operation']>(operations: readonly T[]) {
   return operations.map((value) => ({ value, label: kafkaName(value) }))

@@ -4,10 +4,9 @@ import {
   AccessQuestion,
   type Acl,
   ANY_NAME,
+  aclText,
   CLUSTER_RESOURCE,
-  kafkaName,
   resourceNoun,
-  resourceText,
 } from '#contract/acls'
 import { operationFor, toPrincipal } from './operations.ts'
 
@@ -42,12 +41,6 @@ export function questionOf({ principal, host, operation, resourceType, resourceN
     resourceType,
     resourceName: resourceType === 'CLUSTER' ? '' : resourceName,
   }
-}
-
-/** Returns the ACL as a sentence without its principal, for example `Read on topics orders*, from any host`. */
-export function aclText(acl: Acl): string {
-  const host = acl.host === ANY_NAME ? 'any host' : acl.host
-  return `${kafkaName(acl.operation)} on ${resourceText(acl)}, from ${host}`
 }
 
 export function reasonOf({ principal, resourceType }: AccessQuestion, answer: AccessAnswer): string {

@@ -1,8 +1,8 @@
-import { type Acl, type AclResourceType, CLUSTER_RESOURCE } from '#contract/acls'
+import { type Acl, type AclResourceType, CLUSTER_RESOURCE, OPERATIONS } from '#contract/acls'
 import { Segmented } from '../../ui/segmented.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
-import { OPERATIONS, RESOURCE_OPTIONS, toOperationOptions } from './operations.ts'
+import { RESOURCE_OPTIONS, toOperationOptions } from './operations.ts'
 import { type Rule, rules } from './templates.ts'
 
 /** The fields of a single ACL. */

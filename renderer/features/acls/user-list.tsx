@@ -1,10 +1,13 @@
-import { useMutation, useQuery, useQueryClient } from '@tanstack/react-query'
+import { useQuery } from '@tanstack/react-query'
 import { useState } from 'react'
 import type { Acl } from '#contract/acls'
 import type { ScramUser } from '#contract/users'
 import { useClient } from '../../bridge/client-context.tsx'
+import { aclQueries } from '../../domain/acl-queries.ts'
+import { WithoutPermission } from '../../domain/acl-states.tsx'
+import { ChangeDialog } from '../../domain/change-dialog.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
-import { errorMessage, Failure } from '../../domain/describe-error.tsx'
+import { Failure } from '../../domain/describe-error.tsx'
 import { useGuardedAction } from '../../domain/guarded-action.tsx'
 import { formatInteger } from '../../lib/format-number.ts'
 import { PageLink } from '../../navigation/navigation.tsx'
@@ -12,9 +15,7 @@ import { routes } from '../../navigation/routes.ts'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { DataTable } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
-import { WithoutPermission } from './acl-states.tsx'
 import { PasswordDialog } from './password-dialog.tsx'
-import { aclQueries } from './queries.ts'
 
 interface UserRow extends ScramUser {
   /** Undefined if the ACLs cannot be listed. */
@@ -54,7 +55,11 @@ function AclCount({ name, aclCount }: UserRow) {
   const connectionId = useConnectionId()
   if (aclCount === undefined) return '–'
   if (aclCount === 0) return '0'
-  return <PageLink to={routes.acls(connectionId, { q: `User:${name}` })}>{formatInteger(aclCount)}</PageLink>
+  return (
+    <PageLink to={routes.acls(connectionId, { view: 'acls', q: `User:${name}` })}>
+      {formatInteger(aclCount)}
+    </PageLink>
+  )
 }
 
 export interface UserListProps {
@@ -69,17 +74,12 @@ export function UserList({ acls, isAdding, onAdded }: UserListProps) {
   const users = useQuery(aclQueries.users(useClient(), useConnectionId()))
   const [changed, setChanged] = useState<ScramUser | null>(null)
   const { readOnlyReason } = useGuardedAction()
-  const deletion = useDeleteUser()
+  const [deleted, setDeleted] = useState<string | null>(null)
   if (users.data === undefined && users.isError)
     return <Failure what="Users" error={users.error} onRetry={() => void users.refetch()} />
   if (users.data === null) return <WithoutPermission what="users" />
   return (
     <>
-      {deletion.isError && (
-        <div className="notice-strip" role="alert">
-          {errorMessage(deletion.error)}
-        </div>
-      )}
       <DataTable
         label="Users"
         rows={(users.data ?? []).map((user) => ({
@@ -110,37 +110,25 @@ export function UserList({ acls, isAdding, onAdded }: UserListProps) {
             label: 'Delete…',
             isDanger: true,
             disabledReason: readOnlyReason,
-            onSelect: () => deletion.mutate(user.name),
+            onSelect: () => setDeleted(user.name),
           },
         ]}
       />
       {changed !== null && <PasswordDialog user={changed} onClose={() => setChanged(null)} />}
+      {deleted !== null && (
+        <ChangeDialog
+          title="Delete user"
+          confirmLabel="Delete user"
+          changes={[{ type: 'deleteUser', user: deleted }]}
+          onClose={() => setDeleted(null)}
+        >
+          <p className="secondary">
+            Clients of <span className="mono">{deleted}</span> can no longer connect. The ACLs of the user
+            remain. Loupe cannot restore the password.
+          </p>
+        </ChangeDialog>
+      )}
       {isAdding && <PasswordDialog user={null} onClose={onAdded} />}
     </>
   )
-}
-
-function useDeleteUser() {
-  const client = useClient()
-  const connectionId = useConnectionId()
-  const queries = useQueryClient()
-  const { confirm } = useGuardedAction()
-  return useMutation({
-    mutationFn: async (name: string) => {
-      const answer = await confirm({
-        title: 'Delete user',
-        description: (
-          <p className="secondary">
-            Clients of <span className="mono">{name}</span> can no longer connect. The ACLs of the user
-            remain. Loupe cannot restore the password.
-          </p>
-        ),
-        confirmLabel: 'Delete user',
-        objectName: name,
-        isDestructive: true,
-      })
-      if (answer !== null) await client.users.delete({ connectionId, name, ...answer })
-    },
-    onSettled: () => queries.invalidateQueries({ queryKey: aclQueries.all(connectionId) }),
-  })
 }

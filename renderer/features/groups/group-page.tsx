@@ -1,6 +1,7 @@
 import { useQuery } from '@tanstack/react-query'
 import { Ellipsis } from 'lucide-react'
 import { useCallback, useMemo, useState } from 'react'
+import { z } from 'zod'
 import type { GroupDetail } from '#contract/groups'
 import { useClient } from '../../bridge/client-context.tsx'
 import { type StreamView, useLatest } from '../../bridge/use-stream.ts'
@@ -12,8 +13,9 @@ import { groupMark } from '../../domain/group-state.ts'
 import { MissingGroupsStrip } from '../../domain/missing-groups.tsx'
 import { useOffsetResetComponent } from '../../domain/offset-reset.ts'
 import { groupQueries } from '../../domain/queries.ts'
+import { ResourceAccess } from '../../domain/resource-access.tsx'
 import { plural } from '../../lib/format-number.ts'
-import { PageLink, useCurrentPage, useOpenPage } from '../../navigation/navigation.tsx'
+import { PageLink, useCurrentPage, useOpenPage, useSearchState } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { IconButton } from '../../ui/button.tsx'
@@ -22,6 +24,7 @@ import { MenuButton } from '../../ui/menu.tsx'
 import { Page } from '../../ui/page.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { StatusScope, useInspector } from '../../ui/slots.tsx'
+import { TabPanel, Tabs } from '../../ui/tabs.tsx'
 import { useIsOlder } from '../../ui/use-is-older.ts'
 import { AnswerRow } from './answer-row.tsx'
 import { EventsPanel } from './events-panel.tsx'
@@ -37,6 +40,12 @@ import { PartitionsTable } from './partitions-table.tsx'
 import { type GroupSelection, SelectionInspector } from './selection-inspector.tsx'
 import { useGroupActions } from './use-group-actions.tsx'
 import './groups.css'
+
+const Search = z.object({ tab: z.enum(['lag', 'access']).catch('lag') })
+const TABS = [
+  { value: 'lag', label: 'Lag' },
+  { value: 'access', label: 'Access' },
+] as const
 
 const NO_BROKERS: readonly number[] = []
 
@@ -77,11 +86,21 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
   const menu = useMomentMenu(groupId)
   const inspector = useInspector()
   const actions = useGroupActions(() => openPage(routes.groups(connectionId), { replaces: true }))
+  const [{ tab }, setSearch] = useSearchState(Search)
   const isMissing = view.error?.code === 'not-found' || (view.error !== null && detail === undefined)
   return (
     <Page
       title={groupId}
       isTitleData
+      views={
+        <Tabs
+          id="group"
+          label={`Tabs of ${groupId}`}
+          value={tab}
+          onChange={(next) => setSearch({ tab: next })}
+          options={TABS}
+        />
+      }
       summary={isMissing ? undefined : <GroupSummaryLine detail={detail} />}
       actions={
         detail !== undefined &&
@@ -108,60 +127,71 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
         )
       }
     >
-      {isMissing ? (
-        <GroupFailure groupId={groupId} view={view} />
-      ) : (
-        <div className="group-fit">
-          <OutdatedNotice view={view} />
-          {detail === undefined && <MissingGroupsStrip brokerIds={groups.data?.unreachable ?? NO_BROKERS} />}
-          <AnswerRow
-            detail={detail}
-            figures={past.history?.figures ?? null}
-            age={largestAge([...ages.values()])}
-            points={past.history?.points ?? []}
-          />
-          <GroupHistory view={past} partition={partition} onShowAll={() => setSelection(null)} menu={menu} />
-          <div className="group-body">
-            <div className="group-partitions">
-              <PartitionsTable
-                detail={detail}
-                ages={ages}
-                onActiveChange={(row) => setSelection(row === null ? null : selectionOf(row))}
-                onPreview={inspector.toggle}
-              />
+      <TabPanel id="group" value={tab}>
+        {tab === 'access' ? (
+          <ResourceAccess type="GROUP" name={groupId} />
+        ) : isMissing ? (
+          <GroupFailure groupId={groupId} view={view} />
+        ) : (
+          <div className="group-fit">
+            <OutdatedNotice view={view} />
+            {detail === undefined && (
+              <MissingGroupsStrip brokerIds={groups.data?.unreachable ?? NO_BROKERS} />
+            )}
+            <AnswerRow
+              detail={detail}
+              figures={past.history?.figures ?? null}
+              age={largestAge([...ages.values()])}
+              points={past.history?.points ?? []}
+            />
+            <GroupHistory
+              view={past}
+              partition={partition}
+              onShowAll={() => setSelection(null)}
+              menu={menu}
+            />
+            <div className="group-body">
+              <div className="group-partitions">
+                <PartitionsTable
+                  detail={detail}
+                  ages={ages}
+                  onActiveChange={(row) => setSelection(row === null ? null : selectionOf(row))}
+                  onPreview={inspector.toggle}
+                />
+              </div>
+              <aside className="group-side" aria-label="Members and events">
+                {detail === undefined ? (
+                  <p className="members-none">
+                    <Skeleton width={120} />
+                  </p>
+                ) : (
+                  <>
+                    <MembersPanel
+                      detail={detail}
+                      selectedId={selection?.kind === 'member' ? selection.memberId : null}
+                      onSelect={(memberId) => setSelection({ kind: 'member', memberId })}
+                      onPreview={inspector.toggle}
+                    />
+                    <EventsPanel events={past.events} menu={menu} />
+                  </>
+                )}
+              </aside>
             </div>
-            <aside className="group-side" aria-label="Members and events">
-              {detail === undefined ? (
-                <p className="members-none">
-                  <Skeleton width={120} />
-                </p>
-              ) : (
-                <>
-                  <MembersPanel
-                    detail={detail}
-                    selectedId={selection?.kind === 'member' ? selection.memberId : null}
-                    onSelect={(memberId) => setSelection({ kind: 'member', memberId })}
-                    onPreview={inspector.toggle}
-                  />
-                  <EventsPanel events={past.events} menu={menu} />
-                </>
-              )}
-            </aside>
+            {detail !== undefined && (
+              <>
+                <SelectionInspector detail={detail} selection={selection} />
+                <StatusScope>
+                  <span>
+                    {plural(detail.partitions.length, 'partition')} of{' '}
+                    {plural(new Set(detail.partitions.map(({ topic }) => topic)).size, 'topic')}
+                  </span>
+                  <Age atMs={detail.sampledAtMs} />
+                </StatusScope>
+              </>
+            )}
           </div>
-          {detail !== undefined && (
-            <>
-              <SelectionInspector detail={detail} selection={selection} />
-              <StatusScope>
-                <span>
-                  {plural(detail.partitions.length, 'partition')} of{' '}
-                  {plural(new Set(detail.partitions.map(({ topic }) => topic)).size, 'topic')}
-                </span>
-                <Age atMs={detail.sampledAtMs} />
-              </StatusScope>
-            </>
-          )}
-        </div>
-      )}
+        )}
+      </TabPanel>
       {actions.dialogs}
       {menu.element}
     </Page>

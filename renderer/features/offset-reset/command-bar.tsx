@@ -1,4 +1,5 @@
 import { Download } from 'lucide-react'
+import { saveFile } from '../../lib/save-file.ts'
 import { IconButton } from '../../ui/button.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
 
@@ -26,19 +27,10 @@ export function CommandBar({ command, file }: CommandBarProps) {
         <IconButton
           label={`Save ${FILE_NAME}`}
           icon={<Download size={13} />}
-          onClick={() => saveText(FILE_NAME, file)}
+          onClick={() => saveFile(FILE_NAME, file)}
         />
       )}
       <CopyButton text={command} what="command" />
     </div>
   )
-}
-
-function saveText(name: string, text: string): void {
-  const url = URL.createObjectURL(new Blob([text], { type: 'text/csv' }))
-  const link = document.createElement('a')
-  link.href = url
-  link.download = name
-  link.click()
-  URL.revokeObjectURL(url)
 }

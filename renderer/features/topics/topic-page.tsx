@@ -8,6 +8,7 @@ import { useConnectionId } from '../../domain/connection-context.tsx'
 import { Failure } from '../../domain/describe-error.tsx'
 import { useMessagesTab } from '../../domain/messages-tab.ts'
 import { topicQueries } from '../../domain/queries.ts'
+import { ResourceAccess } from '../../domain/resource-access.tsx'
 import { useTopicSubjects } from '../../domain/topic-schemas.tsx'
 import { useMaskingKey } from '../../domain/use-masking.ts'
 import { Bytes, Count } from '../../domain/values.tsx'
@@ -29,7 +30,7 @@ import { healthSentence, type Total, topicTotals } from './topic-totals.ts'
 import { TopicDialogs, useTopicActions } from './use-topic-actions.tsx'
 
 const Search = z.object({
-  tab: z.enum(['messages', 'partitions', 'configuration', 'consumers']).catch('messages'),
+  tab: z.enum(['messages', 'partitions', 'configuration', 'consumers', 'access']).catch('messages'),
   /** Whether the Messages tab shows the producer. */
   produce: z.boolean().catch(false),
   /** A dialog that the command palette opens. */
@@ -78,6 +79,7 @@ function OneTopic({ name }: { readonly name: string }) {
                 },
                 { value: 'configuration', label: 'Configuration' },
                 { value: 'consumers', label: 'Consumers' },
+                { value: 'access', label: 'Access' },
               ]}
             />
           </>
@@ -155,6 +157,8 @@ function TabContent({
       return <ConfigurationTab name={name} />
     case 'consumers':
       return <ConsumersTab name={name} />
+    case 'access':
+      return <ResourceAccess type="TOPIC" name={name} />
   }
 }
 

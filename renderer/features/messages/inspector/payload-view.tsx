@@ -6,6 +6,7 @@ import { JsonTree, type ScalarActions } from '../../../domain/json-tree.tsx'
 import { PayloadText } from '../../../domain/payload-text.tsx'
 import { Bytes } from '../../../domain/values.tsx'
 import { formatJson, parseJson } from '../../../lib/json-lossless.ts'
+import { saveFile } from '../../../lib/save-file.ts'
 import { Button, IconButton } from '../../../ui/button.tsx'
 import { CopyButton } from '../../../ui/copy-button.tsx'
 import { Segmented } from '../../../ui/segmented.tsx'
@@ -240,10 +241,5 @@ function HexLine({ row }: { readonly row: HexRow }) {
 /** Downloads the exact bytes. */
 export function savePayload(payload: Payload, fileName: string): void {
   const extension = payload.kind === 'json' ? 'json' : payload.kind === 'text' ? 'txt' : 'bin'
-  const url = URL.createObjectURL(new Blob([decodeBase64(payload.base64 ?? '')]))
-  const link = document.createElement('a')
-  link.href = url
-  link.download = `${fileName}.${extension}`
-  link.click()
-  URL.revokeObjectURL(url)
+  saveFile(`${fileName}.${extension}`, decodeBase64(payload.base64 ?? ''))
 }

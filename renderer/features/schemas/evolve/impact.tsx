@@ -4,6 +4,7 @@ import { useClient } from '../../../bridge/client-context.tsx'
 import { useStream } from '../../../bridge/use-stream.ts'
 import { useConnectionId } from '../../../domain/connection-context.tsx'
 import { errorMessage } from '../../../domain/describe-error.tsx'
+import { useMasking } from '../../../domain/use-masking.ts'
 import { cx } from '../../../lib/cx.ts'
 import { formatInteger, plural } from '../../../lib/format-number.ts'
 import { StateDot } from '../../../ui/badge.tsx'
@@ -71,6 +72,7 @@ function scopeText({ readRecords }: DraftImpact): string {
 }
 
 function ImpactRows({ impact, isDone }: { readonly impact: DraftImpact; readonly isDone: boolean }) {
+  const { isMasking } = useMasking()
   const { fields, failedRecords, failure, readRecords } = impact
   if (readRecords === 0 && isDone) return <WideRow>The topic has no records.</WideRow>
   if (fields.length === 0 && failedRecords === 0 && isDone)
@@ -97,10 +99,10 @@ function ImpactRows({ impact, isDone }: { readonly impact: DraftImpact; readonly
           <th scope="row" className="mono truncate" title={path}>
             {path}
           </th>
-          <td title={example ?? undefined}>
+          <td title={isMasking ? undefined : (example ?? undefined)}>
             <span className="truncate result-text">
               {EFFECTS[effect]}
-              {example !== null && (
+              {example !== null && !isMasking && (
                 <>
                   {effect === 'lost' ? ', as in ' : ' '}
                   <span className="mono">{example}</span>

@@ -1,8 +1,8 @@
 import { queryOptions, skipToken } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
-import type { AccessQuestion } from '#contract/acls'
+import type { AccessQuestion, MatrixQuestion } from '#contract/acls'
 import type { ConnectionId } from '#contract/values'
-import { connectionKey } from '../../domain/queries.ts'
+import { connectionKey } from './queries.ts'
 
 const ACLS_INTERVAL_MS = 10_000
 
@@ -18,6 +18,21 @@ export const aclQueries = {
     queryOptions({
       queryKey: [...aclQueries.all(id), 'users'],
       queryFn: ({ signal }) => client.users.list({ connectionId: id }, { signal }),
+      refetchInterval: ACLS_INTERVAL_MS,
+    }),
+  quotas: (client: AppClient, id: ConnectionId) =>
+    queryOptions({
+      queryKey: [...aclQueries.all(id), 'quotas'],
+      queryFn: ({ signal }) => client.quotas.list({ connectionId: id }, { signal }),
+      refetchInterval: ACLS_INTERVAL_MS,
+    }),
+  matrix: (client: AppClient, id: ConnectionId, question: MatrixQuestion) =>
+    queryOptions({
+      queryKey: [...aclQueries.all(id), 'matrix', question],
+      queryFn: async ({ signal }) => ({
+        question,
+        rows: await client.acls.matrix({ connectionId: id, question }, { signal }),
+      }),
       refetchInterval: ACLS_INTERVAL_MS,
     }),
   /** Null does not ask. */

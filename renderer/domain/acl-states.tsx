@@ -1,4 +1,8 @@
-import { EmptyState } from '../../ui/empty-state.tsx'
+import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { PageLink } from '../navigation/navigation.tsx'
+import { routes } from '../navigation/routes.ts'
+import { EmptyState } from '../ui/empty-state.tsx'
+import { useConnectionId } from './connection-context.tsx'
 
 /** Names the operation that the user of the connection needs. */
 export function WithoutPermission({ what }: { readonly what: 'ACLs' | 'users' }) {
@@ -12,6 +16,19 @@ export function WithoutPermission({ what }: { readonly what: 'ACLs' | 'users' })
 }
 
 export function WithoutAuthorizer() {
+  if (useConnectionId() === LOCAL_CONNECTION_ID)
+    return (
+      <EmptyState
+        title="Every client may do everything"
+        action={
+          <PageLink className="button button--default" to={routes.localCluster()}>
+            Open Local cluster
+          </PageLink>
+        }
+      >
+        To use ACLs, turn on “Secure this cluster” on the page Local cluster.
+      </EmptyState>
+    )
   return (
     <EmptyState title="Every client may do everything">
       This cluster does not check permissions, because it has no authorizer. To use ACLs, set{' '}

@@ -1,0 +1,62 @@
+/** The client quotas of a cluster. */
+import { z } from 'zod'
+import { query } from './define.ts'
+import { ConnectionId } from './values.ts'
+
+/** The quotas of Kafka. `connection_creation_rate` is for IP addresses; the others are for users and client ids. */
+export const QuotaName = z.enum([
+  'producer_byte_rate',
+  'consumer_byte_rate',
+  'request_percentage',
+  'controller_mutation_rate',
+  'connection_creation_rate',
+])
+export type QuotaName = z.infer<typeof QuotaName>
+
+/** The parts of an entity, as in Kafka. */
+export const QuotaEntityType = z.enum(['user', 'client-id', 'ip'])
+export type QuotaEntityType = z.infer<typeof QuotaEntityType>
+
+/** The clients that a quota applies to. Null is the default, which applies to each name without its own quota. */
+export const QuotaEntity = z.partialRecord(QuotaEntityType, z.string().max(1_000).nullable())
+export type QuotaEntity = z.infer<typeof QuotaEntity>
+
+/** The quotas that are set for one entity. Each broker applies them separately. */
+export const EntityQuotas = z.object({ entity: QuotaEntity, values: z.partialRecord(QuotaName, z.number()) })
+export type EntityQuotas = z.infer<typeof EntityQuotas>
+
+/** Area `quotas`. Changes of quotas are in the area `changes`. */
+export const quotas = {
+  list: query({
+    doc: 'All entities with quotas. Needs the operation DescribeConfigs on the cluster.',
+    input: z.object({ connectionId: ConnectionId }),
+    output: z.array(EntityQuotas),
+    errors: ['not-connected', 'timeout', 'broker-error'],
+  }),
+} as const
+
+/** Returns the parts of an entity in a fixed order. */
+export function entityParts(
+  entity: QuotaEntity,
+): readonly { readonly entityType: QuotaEntityType; readonly entityName: string | null }[] {
+  return QuotaEntityType.options.flatMap((entityType) => {
+    const entityName = entity[entityType]
+    return entityName === undefined ? [] : [{ entityType, entityName }]
+  })
+}
+
+/** Returns a key that is different for different entities. */
+export function entityKey(entity: QuotaEntity): string {
+  return JSON.stringify(entityParts(entity))
+}
+
+const NOUNS: Readonly<Record<QuotaEntityType, string>> = { user: 'user', 'client-id': 'client id', ip: 'IP' }
+
+/** Returns for example `user billing, default client id`. */
+export function entityText(entity: QuotaEntity): string {
+  return entityParts(entity)
+    .map(({ entityType, entityName }) =>
+      entityName === null ? `default ${NOUNS[entityType]}` : `${NOUNS[entityType]} ${entityName}`,
+    )
+    .join(', ')
+}

@@ -1,0 +1,150 @@
+/** Secures the local cluster, and then manages its users, ACLs and quotas. Masks records. */
+import fs from 'node:fs'
+import path from 'node:path'
+import type { Page } from '@playwright/test'
+import { scaledMs } from '#broker/testing/time-limits'
+import { expect, test } from '../fixtures.ts'
+import { expectAccessible } from '../screens/accessibility.ts'
+import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
+import { bootstrapOf } from '../screens/local-cluster.ts'
+import { saveScreenshot } from '../screens/screenshot.ts'
+import { goTo, goToAddress, waitForLocalCluster } from '../screens/shell.ts'
+
+test.describe.configure({ mode: 'serial' })
+
+const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
+const field = (page: Page, name: string) =>
+  page.getByRole('dialog').getByLabel(name, { exact: true }).and(page.locator('input, textarea'))
+
+async function confirm(page: Page, name: string): Promise<void> {
+  await saveScreenshot(page, `security-${name}`)
+  await page.getByRole('dialog').getByRole('button', { name, exact: true }).click()
+  await expect(page.getByRole('dialog')).toBeHidden()
+}
+
+test('secures the local cluster, keeps its records, and masks them', { tag: '@electron' }, async ({
+  loupe: { page },
+}) => {
+  test.slow() // the cluster starts twice
+  await waitForLocalCluster(page)
+  await withKafkaClient(await bootstrapOf(page), (client) =>
+    createTopic(client, {
+      name: 'accounts',
+      values: [Buffer.from('{"plan":"gold","iban":"DE0212","note":"to a@example.org"}')],
+    }),
+  )
+  await goTo(page, 'Local cluster')
+  await page.getByText('Secure this cluster').click()
+  await button(page, 'Restart cluster').click()
+  await expect(page.getByRole('dialog')).toContainText('security.protocol=SASL_SSL', {
+    timeout: scaledMs(60_000),
+  })
+  await saveScreenshot(page, 'security-client')
+  await page.keyboard.press('Escape')
+
+  await goToAddress(page, '/c/local/topics/accounts')
+  const row = page.getByRole('row', { name: /gold/ })
+  const inspector = page.getByRole('complementary', { name: 'Inspector' })
+  await row.click()
+  await expect(inspector).toContainText('DE0212')
+  await page.keyboard.press('Control+Shift+H')
+  await expect(row).toContainText('••••')
+  await row.click()
+  await expect(inspector).toContainText('to ••••')
+  expect(await page.content()).not.toMatch(/DE0212|a@example/)
+  await saveScreenshot(page, 'security-masked')
+  await button(page, 'Mask sensitive data').click()
+  await expect(row).toContainText('DE0212')
+})
+
+test('imports ACLs, and shows them in the matrix and on the page of a topic', async ({ loupe: { page } }) => {
+  await goToAddress(page, '/c/local/acls')
+  await button(page, 'Import and export').click()
+  await page.getByRole('menuitem', { name: 'Import…' }).click()
+  const commands = [
+    '--allow-principal User:billing --operation Read --topic acc --topic c --resource-pattern-type prefixed',
+    '--deny-principal User:billing --operation Read --topic accounts',
+    '--allow-principal User:checkout --producer --topic accounts',
+    '--allow-principal User:deploy --allow-host 10.0.0.4 --operation Delete --topic "*" --group "*"',
+  ]
+  await page
+    .getByRole('dialog')
+    .getByRole('textbox')
+    .fill(commands.map((options) => `kafka-acls.sh --add ${options}`).join('\n'))
+  await confirm(page, 'Add 8 ACLs')
+  await button(page, 'User:billing on accounts: Read denied, Describe').click()
+  await expect(page.getByText('An ACL denies Read on topic accounts')).toBeVisible()
+  await page.keyboard.press('ArrowDown')
+  await expect(button(page, 'User:checkout on accounts: Write, Create, Describe')).toBeFocused()
+  await expect(page.getByRole('region', { name: 'Findings' })).toContainText(
+    'User:deploy Delete on all topics',
+  )
+  await expectAccessible(page)
+  await saveScreenshot(page, 'security-matrix')
+  await goToAddress(page, '/c/local/topics/accounts?tab=access')
+  await expect(page.getByRole('row', { name: /User:deploy/ })).toContainText('from 10.0.0.4')
+  await saveScreenshot(page, 'security-access')
+  await goToAddress(page, '/c/local/groups/billing?tab=access')
+  await expect(page.getByRole('row', { name: /User:deploy/ })).toContainText('Delete on all groups')
+  await page.getByRole('tab', { name: 'Lag' }).click()
+  await saveScreenshot(page, 'security-group')
+})
+
+test('shows which quota applies to a client', async ({ loupe: { page } }) => {
+  await goToAddress(page, '/c/local/acls?view=quotas')
+  for (const [user, quota] of [
+    ['', 'Consume'],
+    ['billing', 'Produce'],
+  ] as const) {
+    await button(page, 'Add quota').click()
+    await field(page, 'User').fill(user)
+    await field(page, quota).fill('50 MiB')
+    await confirm(page, 'Save quota')
+  }
+  await page.getByPlaceholder('any other').first().fill('billing')
+  await page.keyboard.press('Tab')
+  await expect(page.getByRole('region', { name: 'Limits of a client' })).toContainText(
+    /Produce.*from user billingConsume.*from default user/,
+  )
+  await saveScreenshot(page, 'security-quotas')
+})
+
+const USER_PASSWORD = 'password-of-billing'
+
+test('stages a user', async ({ loupe: { page } }) => {
+  await goToAddress(page, '/c/local/acls?view=users')
+  await button(page, 'Add user').click()
+  await field(page, 'Name').fill('billing')
+  await field(page, 'Password').fill(USER_PASSWORD)
+  await confirm(page, 'Stage for later')
+  await page.getByRole('button', { name: 'Apply 1' }).click()
+  await expect(page.getByRole('grid', { name: 'Users' })).toContainText('billing')
+  await saveScreenshot(page, 'security-users')
+  await button(page, 'Done').click()
+})
+
+test('keeps secrets out of the files and the page', async ({ loupe: { dataDirectory, pageErrors } }) => {
+  const files = fs
+    .readdirSync(dataDirectory, { recursive: true, withFileTypes: true })
+    .filter((entry) => entry.isFile())
+    .map((entry) => path.join(entry.parentPath, entry.name))
+  const passwordFile = files.find((file) => path.basename(file) === 'passwords') ?? ''
+  const secrets = [USER_PASSWORD, ...fs.readFileSync(passwordFile, 'utf8').split('\n')]
+  const hasSecret = (content: Buffer | string) => secrets.some((secret) => content.includes(secret))
+  // The cluster creates these two files for its clients. Only the owner can read them.
+  expect(
+    files
+      .filter((file) => hasSecret(readIfPresent(file)))
+      .map((file) => path.basename(file))
+      .sort(),
+  ).toEqual(['client.properties', 'passwords'])
+  expect(pageErrors).toEqual([])
+})
+
+function readIfPresent(file: string): Buffer | string {
+  try {
+    return fs.readFileSync(file)
+  } catch {
+    return '' // the running cluster has renamed a temporary file
+  }
+}

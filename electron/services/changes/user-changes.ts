@@ -1,0 +1,86 @@
+/** Sets passwords of SCRAM users, and deletes users. Kafka does not return passwords, so only an added user has an undo. */
+import { assert } from '#broker/base/assert'
+import type { ClusterChange } from '#contract/changes'
+import { kafkaCommand } from '../cluster-access.ts'
+import type { ChangeContext, ChangeHandler } from './change-handler.ts'
+import { readOrExplain } from './read-or-explain.ts'
+
+const LOST_PASSWORD =
+  'Loupe does not save passwords of users on disk. After a restart, enter the password again.'
+
+export const setPassword: ChangeHandler<Extract<ClusterChange, { type: 'setPassword' }>> = {
+  targetOf: ({ user, mechanism }) => `password/${mechanism}/${user}`,
+  describe: async (changes, context) => {
+    const { mechanismsOf, problem } = await readUsers(context)
+    return changes.map(({ user, mechanism, password }) => {
+      const exists = mechanismsOf(user).length > 0
+      return {
+        action: exists ? 'Change password' : 'Add user',
+        objectName: user,
+        property: mechanism,
+        before: mechanismsOf(user).includes(mechanism) ? 'current password' : null,
+        after: 'new password',
+        consequence: 'Clients need this password the next time they connect.',
+        isPermanent: exists,
+        command: userCommand(context, user, ['--add-config', `${mechanism}=[password=PASSWORD]`]),
+        undo: exists ? null : { type: 'deleteUser', user },
+        problem: password === undefined ? LOST_PASSWORD : problem,
+      }
+    })
+  },
+  apply: ({ user, mechanism, password }, { client, signal }) => {
+    assert(password !== undefined, 'a change without a problem has a password')
+    return client.admin.setScramPassword({ user, mechanism, password }, { signal })
+  },
+}
+
+export const deleteUser: ChangeHandler<Extract<ClusterChange, { type: 'deleteUser' }>> = {
+  targetOf: ({ user }) => `user/${user}`,
+  describe: async (changes, context) => {
+    const { mechanismsOf, problem } = await readUsers(context)
+    return changes.map(({ user }) => {
+      const mechanisms = mechanismsOf(user)
+      return {
+        action: 'Delete user',
+        objectName: user,
+        property: 'passwords',
+        before: mechanisms.join(', ') || null,
+        after: null,
+        consequence: 'Clients of this user cannot connect. Its ACLs and quotas remain.',
+        isPermanent: true,
+        command: mechanisms
+          .map((mechanism) => userCommand(context, user, ['--delete-config', mechanism]))
+          .join(' && '),
+        undo: null,
+        problem: problem ?? (mechanisms.length === 0 ? `The user ${user} does not exist.` : null),
+      }
+    })
+  },
+  apply: async ({ user }, { client: { admin }, signal }) => {
+    const found = (await admin.listScramUsers({ signal })).find(({ name }) => name === user)
+    // Kafka changes only one credential of a user per request.
+    for (const mechanism of found?.mechanisms ?? [])
+      await admin.deleteScramCredential({ user, mechanism }, { signal })
+  },
+}
+
+async function readUsers({ client, signal }: ChangeContext) {
+  const users = await readOrExplain('Reading the users', client.admin.listScramUsers({ signal }), signal)
+  return {
+    problem: typeof users === 'string' ? users : null,
+    mechanismsOf: (user: string): readonly string[] =>
+      typeof users === 'string' ? [] : (users.find(({ name }) => name === user)?.mechanisms ?? []),
+  }
+}
+
+function userCommand({ address }: ChangeContext, user: string, change: readonly string[]): string {
+  return kafkaCommand(address, [
+    'kafka-configs.sh',
+    '--alter',
+    '--entity-type',
+    'users',
+    '--entity-name',
+    user,
+    ...change,
+  ])
+}

@@ -1,0 +1,127 @@
+import { useQuery } from '@tanstack/react-query'
+import {
+  ANY_NAME,
+  aclText,
+  type Grant,
+  kafkaName,
+  MAX_MATRIX_CELLS,
+  type MatrixRow,
+  principalsOf,
+} from '#contract/acls'
+import { useClient } from '../bridge/client-context.tsx'
+import { formatInteger } from '../lib/format-number.ts'
+import { useOpenPage } from '../navigation/navigation.tsx'
+import { routes } from '../navigation/routes.ts'
+import { Badge } from '../ui/badge.tsx'
+import { Button } from '../ui/button.tsx'
+import type { Column } from '../ui/data-table/columns.ts'
+import { DataTable } from '../ui/data-table/data-table.tsx'
+import { EmptyState } from '../ui/empty-state.tsx'
+import { aclQueries } from './acl-queries.ts'
+import { WithoutAuthorizer, WithoutPermission } from './acl-states.tsx'
+import { useConnectionId } from './connection-context.tsx'
+import { Failure } from './describe-error.tsx'
+
+/** The Access tab: who may do what with one topic or group, and the ACLs that decide. */
+export function ResourceAccess({ type, name }: { readonly type: 'TOPIC' | 'GROUP'; readonly name: string }) {
+  const client = useClient()
+  const connectionId = useConnectionId()
+  const openPage = useOpenPage()
+  const list = useQuery(aclQueries.list(client, connectionId))
+  const principals = list.data?.state === 'listed' ? [...new Set(['User:*', ...principalsOf(list.data)])] : []
+  const matrix = useQuery({
+    ...aclQueries.matrix(client, connectionId, {
+      resourceType: type,
+      names: [name],
+      principals: principals.slice(0, MAX_MATRIX_CELLS),
+      host: ANY_NAME,
+    }),
+    enabled: principals.length > 0,
+  })
+  if (list.data?.state === 'denied') return <WithoutPermission what="ACLs" />
+  if (list.data?.state === 'no-authorizer') return <WithoutAuthorizer />
+  const failed = [list, matrix].find(({ data, isError }) => isError && data === undefined)
+  if (failed !== undefined)
+    return <Failure what="ACLs" error={failed.error} onRetry={() => void failed.refetch()} />
+  return (
+    <>
+      {principals.length > MAX_MATRIX_CELLS && (
+        <p className="notice-strip">
+          Only the first {formatInteger(MAX_MATRIX_CELLS)} principals are checked.
+        </p>
+      )}
+      <DataTable
+        label="Access"
+        rows={
+          matrix.data?.rows.filter(({ isSuperUser, cells }) => isSuperUser || cells.flat().length > 0) ?? []
+        }
+        rowKey={({ principal }) => principal}
+        columns={COLUMNS}
+        storageKey="access"
+        defaultSort={{ columnId: 'principal', isDescending: false }}
+        isLoading={matrix.isPending}
+        onOpen={({ principal }) => openPage(routes.acls(connectionId, { view: 'acls', q: principal }))}
+        empty={
+          <EmptyState
+            title={`No ACL applies to ${name}`}
+            action={
+              <Button onClick={() => openPage(routes.acls(connectionId, { dialog: 'add' }))}>Add ACLs</Button>
+            }
+          >
+            By default, Kafka then allows only super users.
+          </EmptyState>
+        }
+      />
+    </>
+  )
+}
+
+/** Returns the reason for a grant, for example `Allow Read on topics orders*, from any host`. */
+export function grantReason({ acl }: Grant): string {
+  return acl === null
+    ? 'Everybody may use resources without ACLs'
+    : `${kafkaName(acl.permission)} ${aclText(acl)}${acl.principal === 'User:*' ? ', for all users' : ''}`
+}
+
+const operationsOf = ({ cells }: MatrixRow, isAllowed: boolean) =>
+  cells
+    .flat()
+    .filter((grant) => grant.isAllowed === isAllowed)
+    .map(({ operation }) => kafkaName(operation))
+    .join(', ')
+const textCell = (text: string) => (
+  <span className="truncate" title={text}>
+    {text}
+  </span>
+)
+
+const COLUMNS: readonly Column<MatrixRow>[] = [
+  {
+    id: 'principal',
+    header: 'Principal',
+    width: 200,
+    isPinned: true,
+    sortBy: ({ principal }) => principal,
+    cell: ({ principal }) => <span className="mono truncate">{principal}</span>,
+  },
+  {
+    id: 'allowed',
+    header: 'Allowed',
+    width: 220,
+    cell: (row) => textCell(row.isSuperUser ? 'Everything' : operationsOf(row, true)),
+  },
+  {
+    id: 'denied',
+    header: 'Denied',
+    width: 140,
+    cell: (row) => operationsOf(row, false) !== '' && <Badge tone="bad">{operationsOf(row, false)}</Badge>,
+  },
+  {
+    id: 'reason',
+    header: 'Reason',
+    width: 400,
+    isFlexible: true,
+    cell: ({ isSuperUser, cells }) =>
+      textCell(isSuperUser ? 'Super user' : [...new Set(cells.flat().map(grantReason))].join('; ')),
+  },
+]

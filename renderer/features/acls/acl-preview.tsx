@@ -1,0 +1,16 @@
+import { type Acl, aclKey, aclText, kafkaName } from '#contract/acls'
+
+/** The ACLs that a dialog adds or deletes. */
+export function AclPreview({ label, acls }: { readonly label: string; readonly acls: readonly Acl[] }) {
+  return (
+    <div className="acl-preview" tabIndex={0} role="group" aria-label={label}>
+      <ul>
+        {acls.map((acl) => (
+          <li key={aclKey(acl)}>
+            <span className="mono">{acl.principal}</span>: {kafkaName(acl.permission)} {aclText(acl)}
+          </li>
+        ))}
+      </ul>
+    </div>
+  )
+}

@@ -1,0 +1,148 @@
+import { useDebouncedValue } from '@mantine/hooks'
+import { keepPreviousData, useQuery } from '@tanstack/react-query'
+import { useMemo } from 'react'
+import { z } from 'zod'
+import {
+  type Acl,
+  ANY_NAME,
+  CLUSTER_RESOURCE,
+  type ListedAcls,
+  MAX_MATRIX_CELLS,
+  principalsOf,
+  resourceNoun,
+} from '#contract/acls'
+import { useClient } from '../../../bridge/client-context.tsx'
+import { aclQueries } from '../../../domain/acl-queries.ts'
+import { useConnectionId } from '../../../domain/connection-context.tsx'
+import { Failure } from '../../../domain/describe-error.tsx'
+import { groupQueries, topicQueries } from '../../../domain/queries.ts'
+import { plural } from '../../../lib/format-number.ts'
+import { useSearchState } from '../../../navigation/navigation.tsx'
+import { useFilterText } from '../../../navigation/use-filter-text.ts'
+import { EmptyState } from '../../../ui/empty-state.tsx'
+import { FilterBox } from '../../../ui/filter-box.tsx'
+import { Segmented } from '../../../ui/segmented.tsx'
+import { Skeleton } from '../../../ui/skeleton.tsx'
+import { FindingList } from './finding-list.tsx'
+import { findingsOf } from './findings.ts'
+import { MatrixGrid, type MatrixGridProps } from './matrix-grid.tsx'
+import './matrix.css'
+
+const MAX_COLUMNS = 30
+const MAX_ROWS = MAX_MATRIX_CELLS / MAX_COLUMNS
+const TYPING_DELAY_MS = 200
+
+const Search = z.object({ type: z.enum(['TOPIC', 'GROUP', 'TRANSACTIONAL_ID', 'CLUSTER']).catch('TOPIC') })
+
+export interface AclMatrixProps extends Pick<MatrixGridProps, 'draft' | 'onAsk'> {
+  readonly listing: ListedAcls
+  readonly onDelete: (acls: readonly Acl[]) => void
+}
+
+/** Who may do what with the resources of one type, and the findings. */
+export function AclMatrix({ listing, draft, onAsk, onDelete }: AclMatrixProps) {
+  const client = useClient()
+  const connectionId = useConnectionId()
+  const [{ type }, setSearch] = useSearchState(Search)
+  const [filter, setFilter] = useFilterText()
+  const [appliedFilter] = useDebouncedValue(filter, TYPING_DELAY_MS)
+  const [host] = useDebouncedValue(draft.host.trim() || ANY_NAME, TYPING_DELAY_MS)
+  const { data: topics } = useQuery({
+    ...topicQueries.list(client, connectionId),
+    select: (all) => all.map(({ name }) => name),
+  })
+  const groups = useQuery({ ...groupQueries.list(client, connectionId), enabled: type === 'GROUP' }).data
+    ?.groups
+  const users = useQuery(aclQueries.users(client, connectionId)).data
+  const findings = useMemo(
+    () => findingsOf(listing, { topics, users: users?.map(({ name }) => name) }),
+    [listing, topics, users],
+  )
+  const { names, principals } = useMemo(() => {
+    const existing = {
+      TOPIC: topics,
+      GROUP: groups?.map(({ groupId }) => groupId),
+      CLUSTER: [CLUSTER_RESOURCE],
+      TRANSACTIONAL_ID: listing.acls
+        .filter(({ resourceType }) => resourceType === type)
+        .map(({ resourceName }) => resourceName),
+    }
+    const sorted = [...new Set(existing[type])]
+      .filter(Boolean)
+      .sort((a, b) => Number(a.startsWith('_')) - Number(b.startsWith('_')))
+    return filterAxes({ names: sorted, principals: principalsOf(listing) }, appliedFilter)
+  }, [listing, topics, groups, type, appliedFilter])
+  const matrix = useQuery({
+    ...aclQueries.matrix(client, connectionId, {
+      resourceType: type,
+      host,
+      names: names.slice(0, MAX_COLUMNS),
+      principals: principals.slice(0, MAX_ROWS),
+    }),
+    placeholderData: keepPreviousData,
+  })
+  const noun = resourceNoun(type)
+  return (
+    <div className="acl-table">
+      <div className="list-head">
+        <div className="list-row acl-toolbar">
+          <FilterBox
+            label="Filter the matrix"
+            placeholder={`Principal or ${noun}`}
+            width={240}
+            value={filter}
+            onChange={setFilter}
+          />
+          <Segmented
+            label="Type of the resources"
+            value={type}
+            onChange={(next) => setSearch({ type: next })}
+            options={[
+              { value: 'TOPIC', label: 'Topics' },
+              { value: 'GROUP', label: 'Groups' },
+              { value: 'TRANSACTIONAL_ID', label: 'Transactional ids' },
+              { value: 'CLUSTER', label: 'Cluster' },
+            ]}
+          />
+        </div>
+      </div>
+      {(names.length > MAX_COLUMNS || principals.length > MAX_ROWS) && (
+        <p className="notice-strip">
+          The matrix shows {Math.min(MAX_ROWS, principals.length)} of {plural(principals.length, 'principal')}{' '}
+          and {Math.min(MAX_COLUMNS, names.length)} of {plural(names.length, noun)}. Use the filter to see the
+          others.
+        </p>
+      )}
+      {matrix.data === undefined ? (
+        matrix.isError ? (
+          <Failure what="The matrix" error={matrix.error} onRetry={() => void matrix.refetch()} />
+        ) : (
+          <p className="acl-legend">
+            <Skeleton width={320} />
+          </p>
+        )
+      ) : names.length === 0 ? (
+        <EmptyState title={filter === '' ? `No ${noun}s` : `No principal or ${noun} matches this filter`} />
+      ) : (
+        <MatrixGrid {...matrix.data} draft={draft} onAsk={onAsk} />
+      )}
+      <FindingList findings={findings} onDelete={onDelete} />
+    </div>
+  )
+}
+
+interface Axes {
+  readonly names: readonly string[]
+  readonly principals: readonly string[]
+}
+
+/** The filter narrows only an axis that has a match, so that a principal is shown with all resources. */
+function filterAxes(axes: Axes, filter: string): Axes {
+  const words = filter.toLowerCase().split(/\s+/).filter(Boolean)
+  if (words.length === 0) return axes
+  const isMatch = (text: string) => words.some((word) => text.toLowerCase().includes(word))
+  const names = axes.names.filter(isMatch)
+  const principals = axes.principals.filter(isMatch)
+  if (principals.length === 0) return { ...axes, names }
+  return { principals, names: names.length === 0 ? axes.names : names }
+}

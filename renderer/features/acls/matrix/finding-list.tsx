@@ -1,0 +1,43 @@
+import type { Acl } from '#contract/acls'
+import { MAX_CHANGES } from '#contract/changes'
+import { useGuardedAction } from '../../../domain/guarded-action.tsx'
+import { plural } from '../../../lib/format-number.ts'
+import { StateDot } from '../../../ui/badge.tsx'
+import { Button } from '../../../ui/button.tsx'
+import type { Finding } from './findings.ts'
+
+export function FindingList({
+  findings,
+  onDelete,
+}: {
+  readonly findings: readonly Finding[]
+  readonly onDelete: (acls: readonly Acl[]) => void
+}) {
+  const { readOnlyReason } = useGuardedAction()
+  if (findings.length === 0) return null
+  return (
+    <section className="acl-findings" aria-label="Findings">
+      <h2>Findings</h2>
+      <ul>
+        {findings.map(({ kind, text, acls }) => (
+          <li key={text}>
+            <StateDot tone={kind === 'Unused' ? 'unknown' : 'notice'} label={kind} />
+            <span className="truncate" title={text}>
+              {text}
+            </span>
+            {acls.length > 0 && (
+              <Button
+                isSmall
+                variant="quiet"
+                disabledReason={readOnlyReason}
+                onClick={() => onDelete(acls.slice(0, MAX_CHANGES))}
+              >
+                Delete {plural(Math.min(acls.length, MAX_CHANGES), 'ACL')}…
+              </Button>
+            )}
+          </li>
+        ))}
+      </ul>
+    </section>
+  )
+}

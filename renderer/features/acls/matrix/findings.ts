@@ -1,0 +1,135 @@
+/** Finds ACLs that are too wide, that contradict each other, or that are unused. */
+import { type Acl, ANY_NAME, kafkaName, type ListedAcls, resourceText } from '#contract/acls'
+
+export interface Finding {
+  readonly kind: 'Too wide' | 'Contradicting' | 'Unused'
+  readonly text: string
+  /** The ACLs whose deletion removes the finding. */
+  readonly acls: readonly Acl[]
+}
+
+/** The existing names. Undefined if they are unknown. */
+interface Existing {
+  readonly topics: readonly string[] | undefined
+  readonly users: readonly string[] | undefined
+}
+
+const ALL_USERS = 'User:*'
+const CHANGING: ReadonlySet<Acl['operation']> = new Set([
+  'ALL',
+  'WRITE',
+  'DELETE',
+  'ALTER',
+  'ALTER_CONFIGS',
+  'CLUSTER_ACTION',
+])
+const SHOWN_NAMES = 3
+
+/** Returns the most serious findings first. */
+export function findingsOf(
+  { acls, allowsWithoutAcl }: Pick<ListedAcls, 'acls' | 'allowsWithoutAcl'>,
+  { topics, users }: Existing,
+): readonly Finding[] {
+  const allowing = acls.filter(({ permission }) => permission === 'ALLOW')
+  const denying = acls.filter(({ permission }) => permission === 'DENY')
+  const onTopics = acls.filter(({ resourceType }) => resourceType === 'TOPIC')
+  const topicNames = new Set(topics)
+  const userNames = new Set(users?.map((name) => `User:${name}`))
+  const operationText = (acl: Acl) => `${kafkaName(acl.operation)} on ${resourceText(acl)}`
+  const fullText = (acl: Acl) => `${acl.principal} ${operationText(acl)}`
+  const groups: readonly (Finding & { readonly nameOf: (acl: Acl) => string })[] = [
+    {
+      kind: 'Too wide',
+      text: 'Allowed for every user',
+      nameOf: operationText,
+      acls: allowing.filter(
+        ({ principal, operation }) => principal === ALL_USERS && !operation.startsWith('DESCRIBE'),
+      ),
+    },
+    {
+      kind: 'Too wide',
+      text: 'May change all resources of a type',
+      nameOf: fullText,
+      acls: allowing.filter(
+        (acl) => acl.principal !== ALL_USERS && isWildcard(acl) && CHANGING.has(acl.operation),
+      ),
+    },
+    {
+      kind: 'Contradicting',
+      text: 'Allowed, but always denied by another ACL',
+      nameOf: fullText,
+      acls: allowing.filter((allow) => denying.some((deny) => overrides(deny, allow))),
+    },
+    {
+      kind: 'Unused',
+      text: 'Topics that do not exist, or that you may not see',
+      nameOf: ({ resourceName }) => resourceName,
+      acls:
+        topics === undefined
+          ? []
+          : onTopics.filter(
+              (acl) =>
+                acl.permission === 'ALLOW' &&
+                (isExact(acl)
+                  ? !topicNames.has(acl.resourceName)
+                  : !topics.some((name) => matches(acl, name))),
+            ),
+    },
+    {
+      kind: 'Unused',
+      text: 'No SCRAM user; they may log in another way',
+      nameOf: ({ principal }) => principal,
+      acls:
+        userNames.size === 0
+          ? []
+          : allowing.filter(
+              ({ principal }) => /^User:(?!\*$|ANONYMOUS$|CN=)/.test(principal) && !userNames.has(principal),
+            ),
+    },
+  ]
+  return [
+    ...(allowsWithoutAcl === true ? openTopics(topics ?? [], onTopics) : []),
+    ...groups
+      .filter((group) => group.acls.length > 0)
+      .map(({ nameOf, ...group }) => ({
+        ...group,
+        text: `${group.text}: ${listText(group.acls.map(nameOf))}`,
+      })),
+  ]
+}
+
+function openTopics(topics: readonly string[], acls: readonly Acl[]): readonly Finding[] {
+  const named = new Set(acls.filter(isExact).map(({ resourceName }) => resourceName))
+  const patterns = acls.filter((acl) => !isExact(acl))
+  const open = topics.filter((name) => !named.has(name) && !patterns.some((acl) => matches(acl, name)))
+  return open.length === 0
+    ? []
+    : [{ kind: 'Too wide', text: `Topics without ACLs are open to everybody: ${listText(open)}`, acls: [] }]
+}
+
+const isWildcard = ({ pattern, resourceName }: Acl) => pattern === 'LITERAL' && resourceName === ANY_NAME
+const isExact = (acl: Acl) => acl.pattern === 'LITERAL' && !isWildcard(acl)
+
+function matches(acl: Acl, name: string): boolean {
+  return acl.pattern === 'PREFIXED'
+    ? name.startsWith(acl.resourceName)
+    : isWildcard(acl) || acl.resourceName === name
+}
+
+/** An ACL that denies only a part of the allowed resources is an intended exception. */
+function overrides(deny: Acl, allow: Acl): boolean {
+  return (
+    (deny.principal === allow.principal || deny.principal === ALL_USERS) &&
+    deny.resourceType === allow.resourceType &&
+    (deny.host === allow.host || deny.host === ANY_NAME) &&
+    (deny.operation === allow.operation || deny.operation === 'ALL') &&
+    matches(deny, allow.resourceName) &&
+    (isExact(allow) || !isExact(deny))
+  )
+}
+
+function listText(texts: readonly string[]): string {
+  const names = [...new Set(texts)]
+  const shown = names.slice(0, SHOWN_NAMES).join(', ')
+  return names.length > SHOWN_NAMES ? `${shown} and ${names.length - SHOWN_NAMES} more` : shown
+}

@@ -1,0 +1,190 @@
+import { type KeyboardEvent, useState } from 'react'
+import {
+  type AclOperation,
+  ANY_NAME,
+  type Grant,
+  kafkaName,
+  type MatrixQuestion,
+  type MatrixRow,
+  OPERATIONS,
+} from '#contract/acls'
+import { grantReason } from '../../../domain/resource-access.tsx'
+import type { QuestionDraft } from '../question.ts'
+
+/** The operations that have a letter. A dot stands for the others. */
+const LETTERED: readonly AclOperation[] = ['READ', 'WRITE', 'CREATE', 'DELETE', 'ALTER']
+const MOVES: Readonly<Record<string, readonly [number, number]>> = {
+  ArrowUp: [-1, 0],
+  ArrowDown: [1, 0],
+  ArrowLeft: [0, -1],
+  ArrowRight: [0, 1],
+}
+
+export interface MatrixGridProps {
+  readonly question: MatrixQuestion
+  readonly rows: readonly MatrixRow[]
+  readonly draft: QuestionDraft
+  readonly onAsk: (draft: QuestionDraft) => void
+}
+
+/** One row for each principal, and one column for each resource. The arrow keys move between the cells. */
+export function MatrixGrid({ question: { names, resourceType }, rows, draft, onAsk }: MatrixGridProps) {
+  const [focused, setFocused] = useState({ row: 0, column: 0 })
+  const letters = LETTERED.filter((operation) => OPERATIONS[resourceType].includes(operation))
+  const users = rows.filter(({ isSuperUser }) => !isSuperUser)
+  const isTabStop = (row: number, column: number) =>
+    row === Math.min(focused.row, users.length - 1) && column === Math.min(focused.column, names.length - 1)
+  const move = (event: KeyboardEvent<HTMLElement>) => {
+    const step = MOVES[event.key]
+    if (step === undefined) return
+    event.preventDefault()
+    const row = event.currentTarget.closest('tbody')?.rows[focused.row + step[0]]
+    row?.querySelectorAll('button')[focused.column + step[1]]?.focus()
+  }
+  return (
+    <>
+      <div className="acl-matrix" tabIndex={0} role="group" aria-label="Matrix">
+        <table>
+          <thead>
+            <tr>
+              <th scope="col">Principal</th>
+              {names.map((name) => (
+                <th key={name} scope="col" className="mono truncate" title={name}>
+                  {name}
+                </th>
+              ))}
+            </tr>
+          </thead>
+          <tbody>
+            {users.map(({ principal, cells }, row) => (
+              <tr key={principal}>
+                <th scope="row" className="mono truncate" title={principal}>
+                  {principal}
+                </th>
+                {names.map((resourceName, column) => {
+                  const grants = cells[column] ?? []
+                  const operation =
+                    (grants.find(({ isAllowed }) => !isAllowed) ?? grants[0])?.operation ??
+                    OPERATIONS[resourceType][0]
+                  return (
+                    <td key={resourceName}>
+                      <button
+                        type="button"
+                        tabIndex={isTabStop(row, column) ? 0 : -1}
+                        aria-label={`${principal} on ${resourceName}: ${grantsText(grants)}`}
+                        aria-pressed={
+                          draft.principal === principal &&
+                          draft.resourceType === resourceType &&
+                          draft.resourceName === resourceName
+                        }
+                        onFocus={() => setFocused({ row, column })}
+                        onKeyDown={move}
+                        onClick={() => onAsk({ ...draft, principal, resourceType, resourceName, operation })}
+                      >
+                        <Letters letters={letters} grants={grants} />
+                      </button>
+                    </td>
+                  )
+                })}
+              </tr>
+            ))}
+            {rows
+              .filter(({ isSuperUser }) => isSuperUser)
+              .map(({ principal }) => (
+                <tr key={principal}>
+                  <th scope="row" className="mono truncate">
+                    {principal}
+                  </th>
+                  <td colSpan={names.length} className="acl-super">
+                    Super user: everything is allowed
+                  </td>
+                </tr>
+              ))}
+          </tbody>
+        </table>
+      </div>
+      <p className="acl-legend">
+        {letters.map((operation) => (
+          <span key={operation}>
+            <strong>{operation[0]}</strong> {operation.toLowerCase()}
+          </span>
+        ))}
+        <span className="fill">• other</span>
+        <span>
+          <span className="acl-letter" data-kind="named">
+            R
+          </span>{' '}
+          by name
+        </span>
+        <span>
+          <span className="acl-letter" data-kind="pattern">
+            R
+          </span>{' '}
+          by prefix or *
+        </span>
+        <span>
+          <span className="acl-letter" data-kind="host">
+            R
+          </span>{' '}
+          some hosts
+        </span>
+        <span>
+          <span className="acl-letter" data-kind="denied">
+            R
+          </span>{' '}
+          denied
+        </span>
+      </p>
+    </>
+  )
+}
+
+/** Each letter keeps its place, so that a column can be read downwards. */
+function Letters({
+  letters,
+  grants,
+}: {
+  readonly letters: readonly AclOperation[]
+  readonly grants: readonly Grant[]
+}) {
+  const shown = grants.filter(({ operation }) => letters.includes(operation))
+  if (shown.length === 0)
+    return (
+      grants.length > 0 && (
+        <span
+          className="acl-letter"
+          data-kind={grants.some(({ isAllowed }) => isAllowed) ? undefined : 'denied'}
+          title={grantsText(grants)}
+        >
+          •
+        </span>
+      )
+    )
+  return shown.map((grant) => (
+    <span
+      key={grant.operation}
+      className="acl-letter"
+      style={{ gridColumn: letters.indexOf(grant.operation) + 1 }}
+      data-kind={kindOf(grant)}
+      title={grantReason(grant)}
+    >
+      {grant.operation[0]}
+    </span>
+  ))
+}
+
+function kindOf({ isAllowed, acl }: Grant): string {
+  if (!isAllowed) return 'denied'
+  if (acl !== null && acl.host !== ANY_NAME) return 'host'
+  return acl?.pattern === 'LITERAL' && acl.resourceName !== ANY_NAME && acl.principal !== 'User:*'
+    ? 'named'
+    : 'pattern'
+}
+
+function grantsText(grants: readonly Grant[]): string {
+  return (
+    grants
+      .map(({ operation, isAllowed }) => kafkaName(operation) + (isAllowed ? '' : ' denied'))
+      .join(', ') || 'nothing'
+  )
+}

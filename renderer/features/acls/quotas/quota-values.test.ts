@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest'
+import type { QuotaEntity } from '#contract/quotas'
+import { editableQuota, parseQuota, quotaResolver } from './quota-values.ts'
+
+const RATE = 'producer_byte_rate'
+
+it('selects quotas in the order of the Kafka documentation', () => {
+  const order: readonly QuotaEntity[] = [
+    { user: 'u', 'client-id': 'c' },
+    { user: 'u', 'client-id': null },
+    { user: 'u' },
+    { user: null, 'client-id': 'c' },
+    { user: null, 'client-id': null },
+    { user: null },
+    { 'client-id': 'c' },
+    { 'client-id': null },
+  ]
+  const quotas = order.map((entity) => ({ entity, values: { [RATE]: 1 } }))
+  const sources = order.map(
+    (_, index) => quotaResolver(quotas.slice(index).reverse())({ user: 'u', 'client-id': 'c' }, RATE)?.source,
+  )
+  expect(sources).toEqual(order)
+  expect(quotaResolver(quotas)({ user: 'u' }, 'consumer_byte_rate')).toBeNull()
+})
+
+it('edits a value without rounding it, and rejects invalid values', () => {
+  for (const value of [1_048_576, 1_048_577]) expect(parseQuota(RATE, editableQuota(RATE, value))).toBe(value)
+  expect(parseQuota(RATE, '5 MiB/s')).toBe(5_242_880)
+  for (const text of ['fast', '0', '-1']) expect(parseQuota(RATE, text)).toBeNaN()
+})

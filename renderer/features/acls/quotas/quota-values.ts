@@ -1,0 +1,63 @@
+/** The units of quotas, and the quota that applies to a client. */
+import { type EntityQuotas, entityKey, type QuotaEntity, type QuotaName } from '#contract/quotas'
+import { formatBytes, parseBytes } from '../../../lib/format-bytes.ts'
+
+export const QUOTA_TEXTS: Readonly<Record<QuotaName, { readonly label: string; readonly help: string }>> = {
+  producer_byte_rate: { label: 'Produce', help: 'Bytes per second, such as 5 MiB' },
+  consumer_byte_rate: { label: 'Consume', help: 'Bytes per second, such as 5 MiB' },
+  request_percentage: { label: 'Request time', help: 'Percent of one thread' },
+  controller_mutation_rate: { label: 'Partition changes', help: 'Created or deleted per second' },
+  connection_creation_rate: { label: 'Connections', help: 'New connections per second' },
+}
+
+const isBytes = (name: QuotaName) => name.endsWith('byte_rate')
+
+export function appliesTo(name: QuotaName, entity: QuotaEntity): boolean {
+  return (name === 'connection_creation_rate') === (entity.ip !== undefined)
+}
+
+export function formatQuota(name: QuotaName, value: number): string {
+  if (name === 'request_percentage') return `${value} %`
+  return `${isBytes(name) ? formatBytes(value) : value}/s`
+}
+
+/** Returns the text for a field. It has a unit only if this does not round the value. */
+export function editableQuota(name: QuotaName, value: number | undefined): string {
+  if (value === undefined) return ''
+  return isBytes(name) && parseBytes(formatBytes(value)) === value ? formatBytes(value) : String(value)
+}
+
+/** Returns null for an empty text, and NaN for an invalid one. */
+export function parseQuota(name: QuotaName, text: string): number | null {
+  if (text.trim() === '') return null
+  const amount = text.trim().replace(/(\/s|%)$/, '')
+  const value = isBytes(name) ? (parseBytes(amount) ?? Number.NaN) : Number(amount)
+  return Number.isFinite(value) && value > 0 ? value : Number.NaN
+}
+
+/** Returns the entities that can limit a client, most specific first. Source: Kafka's DefaultQuotaCallback. */
+function candidatesOf(entity: QuotaEntity): readonly QuotaEntity[] {
+  const { user = null, 'client-id': clientId = null, ip } = entity
+  if (ip !== undefined) return [{ ip }, { ip: null }]
+  const clients = [{ 'client-id': clientId }, { 'client-id': null }, {}]
+  return [{ user }, { user: null }, {}].flatMap((ofUser) =>
+    clients.map((ofClient) => ({ ...ofUser, ...ofClient })),
+  )
+}
+
+/** Returns the limit of a client and the entity that sets it; null without a limit. A missing name is a name without quotas. */
+export type QuotaResolver = (
+  client: QuotaEntity,
+  name: QuotaName,
+) => { readonly value: number; readonly source: QuotaEntity } | null
+
+export function quotaResolver(quotas: readonly EntityQuotas[]): QuotaResolver {
+  const byEntity = new Map(quotas.map(({ entity, values }) => [entityKey(entity), values]))
+  return (client, name) => {
+    for (const source of candidatesOf(client)) {
+      const value = byEntity.get(entityKey(source))?.[name]
+      if (value !== undefined) return { value, source }
+    }
+    return null
+  }
+}

@@ -1,0 +1,80 @@
+/** Writes and reads ACLs as CSV, JSON and commands of kafka-acls.sh. */
+import Papa from 'papaparse'
+import { Acl, ANY_NAME, aclCommand, aclKey } from '#contract/acls'
+import { shellCommand } from '#contract/shell-command'
+import { readCommands } from './read-commands.ts'
+
+export type AclFormat = 'csv' | 'json' | 'sh'
+
+/** The columns of a CSV file. Other Kafka tools use the same order. */
+const COLUMNS = [
+  'principal',
+  'resourceType',
+  'pattern',
+  'resourceName',
+  'operation',
+  'permission',
+  'host',
+] as const
+
+/** Names that other tools use for the fields, in lower case. */
+const ALIASES: Readonly<Record<string, keyof Acl>> = {
+  kafkaprincipal: 'principal',
+  patterntype: 'pattern',
+  permissiontype: 'permission',
+}
+
+export function writeAcls(acls: readonly Acl[], format: AclFormat): string {
+  switch (format) {
+    case 'json':
+      return `${JSON.stringify(acls, [...COLUMNS], 2)}\n`
+    case 'csv':
+      return `${Papa.unparse([...acls], { columns: [...COLUMNS] })}\r\n`
+    case 'sh':
+      return [
+        '#!/bin/sh -e',
+        '# Arguments: --bootstrap-server HOST:PORT [--command-config FILE]',
+        ...acls.map((acl) => `${shellCommand(aclCommand('--add', acl))} "$@"`),
+        '',
+      ].join('\n')
+  }
+}
+
+/** Detects the format. Returns no ACLs if one of them is invalid. */
+export function readAcls(text: string): { readonly acls: readonly Acl[]; readonly problem: string | null } {
+  try {
+    const acls = rowsOf(text.trim()).map(toAcl)
+    return { acls: [...new Map(acls.map((acl) => [aclKey(acl), acl])).values()], problem: null }
+  } catch (error) {
+    return { acls: [], problem: error instanceof Error ? error.message : String(error) }
+  }
+}
+
+function rowsOf(text: string): readonly unknown[] {
+  if (/^[[{]/.test(text)) return [JSON.parse(text)].flat()
+  if (/^[^\s,]*kafka-acls(\.\w+)?\s/m.test(text)) return readCommands(text)
+  return Papa.parse(text, { header: true, skipEmptyLines: 'greedy' }).data
+}
+
+/** @throws SyntaxError with the number of the ACL and its invalid field. */
+function toAcl(row: unknown, index: number): Acl {
+  const fields = Object.entries(row ?? {}).map(([key, value]: [string, unknown]) => {
+    const lower = key.toLowerCase().replace(/[\s_]/g, '')
+    const name = COLUMNS.find((column) => column.toLowerCase() === lower) ?? ALIASES[lower]
+    // A misspelled `host` would otherwise allow all hosts.
+    if (name === undefined)
+      throw new SyntaxError(
+        `ACL ${index + 1} has the unknown field “${key}”. The fields are ${COLUMNS.join(', ')}.`,
+      )
+    const schema = Acl.shape[name]
+    const constant = String(value).toUpperCase().replace(/[\s_]/g, '')
+    return [
+      name,
+      'options' in schema ? schema.options.find((option) => option.replaceAll('_', '') === constant) : value,
+    ]
+  })
+  const parsed = Acl.safeParse({ host: ANY_NAME, pattern: 'LITERAL', ...Object.fromEntries(fields) })
+  if (parsed.success) return parsed.data
+  const [issue] = parsed.error.issues
+  throw new SyntaxError(`ACL ${index + 1} has no valid ${issue?.path.join('.')}. ${issue?.message}`)
+}

@@ -1,0 +1,91 @@
+import { Ellipsis } from 'lucide-react'
+import { useMemo, useState } from 'react'
+import { type Acl, aclKey } from '#contract/acls'
+import { MAX_CHANGES } from '#contract/changes'
+import { ChangeDialog } from '../../../domain/change-dialog.tsx'
+import { useGuardedAction } from '../../../domain/guarded-action.tsx'
+import { plural } from '../../../lib/format-number.ts'
+import { saveFile } from '../../../lib/save-file.ts'
+import { IconButton } from '../../../ui/button.tsx'
+import { MenuButton, type MenuEntry } from '../../../ui/menu.tsx'
+import { OpenFileButton } from '../../../ui/open-file-button.tsx'
+import { TextArea } from '../../../ui/text-field.tsx'
+import { AclPreview } from '../acl-preview.tsx'
+import { type AclFormat, readAcls, writeAcls } from './acl-file.ts'
+
+/** Imports and exports ACLs. */
+export function TransferMenu({ acls }: { readonly acls: readonly Acl[] }) {
+  const [isImporting, setIsImporting] = useState(false)
+  const { readOnlyReason } = useGuardedAction()
+  const exportAs = (format: AclFormat, name: string): MenuEntry => ({
+    id: format,
+    label: `Export as ${name}`,
+    disabledReason: acls.length === 0 ? 'The cluster has no ACLs.' : null,
+    onSelect: () => saveFile(`acls.${format}`, writeAcls(acls, format)),
+  })
+  return (
+    <>
+      <MenuButton
+        position="bottom-end"
+        label="Import and export"
+        entries={[
+          {
+            id: 'import',
+            label: 'Import…',
+            disabledReason: readOnlyReason,
+            onSelect: () => setIsImporting(true),
+          },
+          'divider',
+          exportAs('csv', 'CSV'),
+          exportAs('json', 'JSON'),
+          exportAs('sh', 'kafka-acls commands'),
+        ]}
+      >
+        <IconButton label="Import and export" icon={<Ellipsis size={16} />} />
+      </MenuButton>
+      {isImporting && <ImportDialog existing={acls} onClose={() => setIsImporting(false)} />}
+    </>
+  )
+}
+
+function ImportDialog({
+  existing,
+  onClose,
+}: {
+  readonly existing: readonly Acl[]
+  readonly onClose: () => void
+}) {
+  const [text, setText] = useState('')
+  const { acls, problem } = useMemo(() => readAcls(text), [text])
+  const known = new Set(existing.map(aclKey))
+  const missing = acls.filter((acl) => !known.has(aclKey(acl)))
+  const added = missing.slice(0, MAX_CHANGES)
+  return (
+    <ChangeDialog
+      title="Import ACLs"
+      confirmLabel={added.length === 0 ? 'Add' : `Add ${plural(added.length, 'ACL')}`}
+      changes={added.map((acl) => ({ type: 'createAcl', acl }))}
+      problem={added.length === 0 ? 'The text contains no ACLs to add.' : null}
+      onClose={onClose}
+    >
+      <TextArea
+        label="CSV with a header, JSON or kafka-acls commands"
+        isData
+        autoFocus
+        rows={7}
+        value={text}
+        onChange={setText}
+        error={problem}
+      />
+      <OpenFileButton onOpen={setText} />
+      {acls.length > 0 && (
+        <p className="secondary">
+          {missing.length} new, {acls.length - missing.length} in the cluster already. No ACL is deleted.
+          {missing.length > MAX_CHANGES &&
+            ` One import adds ${MAX_CHANGES} ACLs. Import the text again for the others.`}
+        </p>
+      )}
+      {added.length > 0 && <AclPreview label="ACLs to add" acls={added} />}
+    </ChangeDialog>
+  )
+}

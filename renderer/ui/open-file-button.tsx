@@ -1,0 +1,34 @@
+import { FileButton } from '@mantine/core'
+import { FolderOpen } from 'lucide-react'
+import { useRef, useState } from 'react'
+import { formatBytes } from '../lib/format-bytes.ts'
+import { Button } from './button.tsx'
+
+const MAX_FILE_BYTES = 4 * 1024 * 1024
+
+/** Reads a text file that the user selects. Shows its name, or the reason why it cannot be read. */
+export function OpenFileButton({ onOpen }: { readonly onOpen: (text: string) => void }) {
+  const [status, setStatus] = useState('')
+  const reset = useRef<() => void>(null)
+  const open = (file: File | null) => {
+    reset.current?.() // the same file can be opened again
+    if (file === null) return
+    const isTooLarge = file.size > MAX_FILE_BYTES
+    setStatus(isTooLarge ? `${file.name} is larger than ${formatBytes(MAX_FILE_BYTES)}.` : file.name)
+    if (!isTooLarge) file.text().then(onOpen, () => setStatus(`${file.name} cannot be read.`))
+  }
+  return (
+    <div className="row">
+      <FileButton resetRef={reset} onChange={open}>
+        {(props) => (
+          <Button {...props} icon={<FolderOpen size={13} />}>
+            Open file
+          </Button>
+        )}
+      </FileButton>
+      <span className="muted truncate" role="status">
+        {status}
+      </span>
+    </div>
+  )
+}
