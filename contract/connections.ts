@@ -89,13 +89,16 @@ export const ConnectionSecurity = z.object({
   keyStore: z.string().max(4_096),
   /** False accepts certificates for other host names. */
   checksHostName: z.boolean(),
-  /** For example `socks5://proxy.example.org:1080` or `http://anna@proxy.example.org:3128`; empty without a proxy. */
+  /** For example `socks5://proxy:1080`, `http://user@proxy:3128` or `ssh://user@bastion`; empty without a proxy. */
   proxy: z.union([
     z.literal(''),
     z
       .string()
       .max(2_048)
-      .regex(/^(socks5|http):\/\/\S+:\d+\/?$/i, 'A proxy is socks5://host:port or http://host:port.'),
+      .regex(
+        /^((socks5|http):\/\/\S+:\d+|ssh:\/\/(\w[\w.-]*@)?\w[\w.-]*(:\d+)?)\/?$/i,
+        'Enter socks5://host:port, http://host:port or ssh://user@host.',
+      ),
   ]),
   /** The address to use instead of an advertised address, for example behind a tunnel. */
   addresses: z
@@ -238,6 +241,18 @@ export const BrokerDiagnosis = z.object({
 })
 export type BrokerDiagnosis = z.infer<typeof BrokerDiagnosis>
 
+const MAX_IMPORT_CHARACTERS = 4_194_304
+
+/** One connection of an imported file. */
+export const ImportedConnection = z.object({
+  /** The name after the import. */
+  name: z.string(),
+  bootstrapServers: z.string(),
+  /** `renamed`: a connection with the same name has other settings. `skipped`: it has the same settings. */
+  outcome: z.enum(['added', 'renamed', 'skipped']),
+})
+export type ImportedConnection = z.infer<typeof ImportedConnection>
+
 /** Area `connections`: saved connections, their state and tests. */
 export const connections = {
   list: query({
@@ -257,6 +272,28 @@ export const connections = {
     input: z.object({ connectionId: ConnectionId }),
     output: z.object({}),
     errors: ['not-found', 'invalid-input'],
+  }),
+  duplicate: mutation({
+    doc: 'Saves a copy of a remote connection and its secrets under a free name.',
+    input: z.object({ connectionId: ConnectionId }),
+    output: ConnectionProfile,
+    errors: ['not-found', 'invalid-input'],
+  }),
+  export: mutation({
+    doc: 'Writes all remote connections to a new file. With a passphrase, the file is encrypted and contains the secrets. An empty folder is the folder for downloads.',
+    input: z.object({ folder: z.string().max(4_096), passphrase: z.string().max(1_000) }),
+    output: z.object({ filePath: z.string() }),
+    errors: ['invalid-input'],
+  }),
+  import: mutation({
+    doc: 'Adds the connections of an exported file. Never changes a saved connection. A preview saves nothing.',
+    input: z.object({
+      text: z.string().max(MAX_IMPORT_CHARACTERS),
+      passphrase: z.string().max(1_000),
+      isPreview: z.boolean(),
+    }),
+    output: z.array(ImportedConnection),
+    errors: ['invalid-input'],
   }),
   test: stream({
     doc: 'Tests a connection step by step, without saving it. Each item is the result of one step. With an id, missing secrets are those of the saved connection.',

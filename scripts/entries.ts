@@ -13,11 +13,12 @@ export const entries = {
 /** Bundled separately: the preload script of a sandboxed window must be CommonJS. */
 export const preloadEntry = 'electron/preload.ts'
 
-/** Packages that are not bundled, because they contain native code or load files at run time. */
+/** Packages that are not bundled, because they contain native code, load files at run time, or load on first use. */
 export const externalPackages = [
   'electron',
   '@node-rs/crc32',
   '@duckdb/node-api',
   'lz4-napi',
   'snappy',
+  'node-forge',
 ] as const

@@ -46,7 +46,7 @@ function writeBuilderConfig(electronDist: string): string {
       '!node_modules/**',
       'node_modules/@node-rs/**',
       'node_modules/@duckdb/**',
-      'node_modules/{lz4-napi,snappy}/**',
+      'node_modules/{lz4-napi,node-forge,snappy}/**',
       'node_modules/@antoniomuso/**',
       'node_modules/@napi-rs/snappy*/**',
     ],

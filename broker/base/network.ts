@@ -105,8 +105,9 @@ export interface TlsClientOptions extends TlsIdentity {
 
 /** A proxy server for outgoing connections. */
 export interface ProxyServer {
-  readonly type: 'socks5' | 'http'
+  readonly type: 'socks5' | 'http' | 'ssh'
   readonly host: string
+  /** For SSH, 0 uses the port in the configuration of OpenSSH. */
   readonly port: number
   /** Null for a proxy without authentication. */
   readonly login: { readonly username: string; readonly password: string } | null

@@ -121,7 +121,7 @@ export class Coordinators {
   ): void {
     const rows = response.coordinators.length > 0 ? response.coordinators : [{ ...response, key: groupId }]
     for (const row of rows) {
-      const error = errorOf(row.errorCode, row.errorMessage)
+      const error = errorOf(row.errorCode, row.errorMessage, 'Describe')
       if (error !== null) {
         outcomeById.set(row.key, error)
         continue

@@ -9,16 +9,39 @@ export class UnreachableError extends KafkaError {
   }
 }
 
-/** Returns the error for an error code; null for success. */
-export function errorOf(code: number, message?: string | null): KafkaError | null {
+/** An operation of an ACL, as Kafka's tools write it. */
+type NeededOperation =
+  | 'Read'
+  | 'Write'
+  | 'Create'
+  | 'Delete'
+  | 'Alter'
+  | 'Describe'
+  | 'DescribeConfigs'
+  | 'AlterConfigs'
+
+const DENIED_RESOURCES: Readonly<Partial<Record<ErrorName, string>>> = {
+  TOPIC_AUTHORIZATION_FAILED: 'topic',
+  GROUP_AUTHORIZATION_FAILED: 'group',
+  CLUSTER_AUTHORIZATION_FAILED: 'cluster',
+  TRANSACTIONAL_ID_AUTHORIZATION_FAILED: 'transactional id',
+}
+
+/**
+ * Returns the error for an error code; null for success. If the request was denied, the message names the operation
+ * that it `needs`, because brokers do not name it.
+ */
+export function errorOf(code: number, message?: string | null, needs?: NeededOperation): KafkaError | null {
   if (code === 0) return null
   const name = errorNameOf(code)
-  return new KafkaError(name, message ?? undefined)
+  const resource = DENIED_RESOURCES[name]
+  if (resource === undefined || needs === undefined) return new KafkaError(name, message ?? undefined)
+  return new KafkaError(name, `The user of this connection needs the operation ${needs} on the ${resource}.`)
 }
 
 /** Throws the error for an error code, if it is not success. */
-export function throwIfError(code: number, message?: string | null): void {
-  const error = errorOf(code, message)
+export function throwIfError(code: number, message?: string | null, needs?: NeededOperation): void {
+  const error = errorOf(code, message, needs)
   if (error !== null) throw error
 }
 

@@ -165,7 +165,7 @@ function partitionsOf(
       fetchedPartitions.push({
         topic: name,
         partition: row.partitionIndex,
-        error: errorOf(row.errorCode),
+        error: errorOf(row.errorCode, null, 'Read'),
         highWatermark: row.highWatermark,
         lastStableOffset: row.lastStableOffset,
         logStartOffset: row.logStartOffset,

@@ -161,7 +161,7 @@ function topicOf(name: string, topic: MetadataResponseTopic): TopicMetadata {
     name,
     topicId: topic.topicId === ZERO_UUID ? null : topic.topicId,
     isInternal: topic.isInternal,
-    error: errorOf(topic.errorCode),
+    error: errorOf(topic.errorCode, null, 'Describe'),
     partitions: topic.partitions.map(partitionOf).sort((a, b) => a.partition - b.partition),
   }
 }

@@ -194,6 +194,12 @@ export const brokerNetworkConfigs = [
       since: '0.9',
     },
   ),
+  boolean(
+    'audit.log.enable',
+    false,
+    'Whether brokers write the decisions of the authorizer to the topic _audit_log. Only Loupe has this config.',
+    { since: '0.9' },
+  ),
   string('early.start.listeners', null, 'Listeners that accept connections before the broker is ready.', {
     since: '3.3',
   }),

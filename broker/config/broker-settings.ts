@@ -23,6 +23,7 @@ export interface BrokerConfigs {
   readonly socketRequestMaxBytes: number
   readonly connectionsMaxIdleMs: number
   readonly maxConnections: number
+  readonly maxConnectionsPerSecond: number
   readonly maxConnectionsPerIp: number
   /** Connection limits of single IP addresses. */
   readonly maxConnectionsPerIpOverrides: ReadonlyMap<string, number>
@@ -158,6 +159,7 @@ export function brokerConfigsFrom(sources: BrokerConfigSources): BrokerConfigs {
     socketRequestMaxBytes: number('socket.request.max.bytes'),
     connectionsMaxIdleMs: number('connections.max.idle.ms'),
     maxConnections: number('max.connections'),
+    maxConnectionsPerSecond: number('max.connection.creation.rate'),
     maxConnectionsPerIp: number('max.connections.per.ip'),
     maxConnectionsPerIpOverrides: new Map(
       listItems(text('max.connections.per.ip.overrides')).map(connectionLimitOf),

@@ -4,6 +4,7 @@ import { type BrokerConfigSources, resolveBrokerConfig } from './resolve.ts'
 /** The typed security configs of a broker. */
 export interface BrokerSecuritySettings {
   readonly hasAuthorizer: boolean
+  readonly hasAuditLog: boolean
   /** Principals such as `User:admin`. */
   readonly superUsers: readonly string[]
   readonly allowsWithoutAcl: boolean
@@ -53,6 +54,7 @@ export function securitySettingsFrom(sources: BrokerConfigSources): BrokerSecuri
   const clientAuth = text('ssl.client.auth')
   return {
     hasAuthorizer: text('authorizer.class.name') !== '',
+    hasAuditLog: isTrue(text('audit.log.enable')),
     superUsers: text('super.users')
       .split(';')
       .map((user) => user.trim())

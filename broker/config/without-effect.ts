@@ -40,7 +40,6 @@ export const CONFIGS_WITHOUT_EFFECT: ReadonlySet<string> = new Set([
   'log.local.retention.bytes',
   'log.local.retention.ms',
   'log.preallocate',
-  'max.connection.creation.rate',
   'metadata.log.dir',
   'metadata.log.segment.bytes',
   'metadata.log.segment.ms',

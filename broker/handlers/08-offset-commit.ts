@@ -29,7 +29,7 @@ export const offsetCommitHandler = brokerHandler({
   api: offsetCommit,
   versions: { min: 2, max: 10 },
   async handle(request, context) {
-    const isGroupAllowed = context.session.authorize('READ', 'GROUP', request.groupId)
+    const isGroupAllowed = context.session.check('READ', 'GROUP', request.groupId)
     const topics = request.topics.map((topic) => ({
       topic,
       checked: isGroupAllowed ? checkTopic(topic, context) : deny(topic, 'GROUP_AUTHORIZATION_FAILED'),
@@ -87,7 +87,7 @@ function checkTopic(
 ): CheckedPartition[] {
   const isById = version >= FIRST_VERSION_WITH_TOPIC_IDS
   const name = isById ? services.replicas.topicName(topic.topicId) : topic.name
-  if (name !== undefined && !session.authorize('READ', 'TOPIC', name))
+  if (name !== undefined && !session.check('READ', 'TOPIC', name))
     return deny(topic, 'TOPIC_AUTHORIZATION_FAILED')
   const known = name === undefined ? undefined : services.image.topics.get(name)
   return topic.partitions.map((partition): CheckedPartition => {

@@ -1,4 +1,3 @@
-import { CLUSTER_NAME } from '../security/acl.ts'
 import { createTopics } from '../wire/generated/create-topics.ts'
 import { errorCode, KafkaError } from '../wire/kafka-error.ts'
 import { failCreateTopics } from './failures.ts'
@@ -14,10 +13,8 @@ export const createTopicsHandler = brokerHandler({
   versions: { min: 2, max: 7 },
   async handle(request, { services, session }) {
     if (!session.hasAuthorizer) return services.controller.send(createTopics, request)
-    const mayCreateAll = session.authorize('CREATE', 'CLUSTER', CLUSTER_NAME)
-    const [allowed, denied] = splitBy(
-      request.topics,
-      ({ name }) => mayCreateAll || session.authorize('CREATE', 'TOPIC', name),
+    const [allowed, denied] = splitBy(request.topics, ({ name }) =>
+      session.checkTopicOrCluster('CREATE', name),
     )
     const { topics: created } =
       allowed.length === 0

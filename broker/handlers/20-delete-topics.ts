@@ -1,4 +1,3 @@
-import { CLUSTER_NAME } from '../security/acl.ts'
 import { deleteTopics } from '../wire/generated/delete-topics.ts'
 import { errorCode } from '../wire/kafka-error.ts'
 import { ZERO_UUID } from '../wire/reader.ts'
@@ -42,9 +41,8 @@ export const deleteTopicsHandler = brokerHandler({
 
 /** The controller returns the error for an unknown id. */
 function isAllowed(topic: RequestedTopic, { services, session }: RequestContext<BrokerServices>): boolean {
-  if (session.authorize('DELETE', 'CLUSTER', CLUSTER_NAME)) return true
   const name = topic.name ?? services.image.topics.getById(topic.topicId)?.name
-  return name === undefined || session.authorize('DELETE', 'TOPIC', name)
+  return name === undefined || session.checkTopicOrCluster('DELETE', name)
 }
 
 /** The response contains the name and the id only if the client has sent it or may describe the topic. */

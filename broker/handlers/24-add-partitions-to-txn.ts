@@ -38,7 +38,7 @@ export const addPartitionsToTxnHandler = brokerHandler({
       return { errorCode: 0, resultsByTransaction: await Promise.all(responses) } // one promise per requested transaction
     }
     session.require('WRITE', 'TRANSACTIONAL_ID', request.v3AndBelowTransactionalId)
-    const isAllowed = (topic: string) => session.authorize('WRITE', 'TOPIC', topic)
+    const isAllowed = (topic: string) => session.check('WRITE', 'TOPIC', topic)
     if (!request.v3AndBelowTopics.every(({ name }) => isAllowed(name))) {
       const deniedErrors: PartitionErrors = (topic) =>
         isAllowed(topic) ? 'OPERATION_NOT_ATTEMPTED' : 'TOPIC_AUTHORIZATION_FAILED'

@@ -40,7 +40,7 @@ export const txnOffsetCommitHandler = brokerHandler({
     const denied = deniedError(request, session)
     const errorOf = (topic: string, index: number): ErrorName | null => {
       if (denied !== null) return denied
-      if (!session.authorize('READ', 'TOPIC', topic)) return 'TOPIC_AUTHORIZATION_FAILED'
+      if (!session.check('READ', 'TOPIC', topic)) return 'TOPIC_AUTHORIZATION_FAILED'
       const isKnown = services.image.topics.get(topic)?.partitions[index] !== undefined
       return isKnown ? null : 'UNKNOWN_TOPIC_OR_PARTITION'
     }
@@ -74,9 +74,9 @@ function deniedError(
   { transactionalId, groupId }: TxnOffsetCommitRequest,
   session: Session,
 ): ErrorName | null {
-  if (!session.authorize('WRITE', 'TRANSACTIONAL_ID', transactionalId))
+  if (!session.check('WRITE', 'TRANSACTIONAL_ID', transactionalId))
     return 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED'
-  return session.authorize('READ', 'GROUP', groupId) ? null : 'GROUP_AUTHORIZATION_FAILED'
+  return session.check('READ', 'GROUP', groupId) ? null : 'GROUP_AUTHORIZATION_FAILED'
 }
 
 async function commit(

@@ -9,7 +9,7 @@ export const createPartitionsHandler = brokerHandler({
   api: createPartitions,
   versions: { min: 0, max: 3 },
   async handle(request, { services, session }) {
-    const [allowed, denied] = splitBy(request.topics, ({ name }) => session.authorize('ALTER', 'TOPIC', name))
+    const [allowed, denied] = splitBy(request.topics, ({ name }) => session.check('ALTER', 'TOPIC', name))
     if (denied.length === 0) return services.controller.send(createPartitions, request)
     const failed = failCreatePartitions(new KafkaError('TOPIC_AUTHORIZATION_FAILED'), {
       ...request,

@@ -13,7 +13,7 @@ export const offsetDeleteHandler = brokerHandler({
   async handle(request, { services, session }) {
     session.require('DELETE', 'GROUP', request.groupId)
     const errorOf = (topic: string, partition: number): ErrorName | null => {
-      if (!session.authorize('READ', 'TOPIC', topic)) return 'TOPIC_AUTHORIZATION_FAILED'
+      if (!session.check('READ', 'TOPIC', topic)) return 'TOPIC_AUTHORIZATION_FAILED'
       const isKnown = services.image.topics.get(topic)?.partitions[partition] !== undefined
       return isKnown ? null : 'UNKNOWN_TOPIC_OR_PARTITION'
     }

@@ -17,9 +17,7 @@ export const alterShareGroupOffsetsHandler = brokerHandler({
     requireFeature(services.image, 'share.version')
     requireGroupId(groupId)
     session.require('READ', 'GROUP', groupId)
-    const [readable, denied] = splitBy(topics, ({ topicName }) =>
-      session.authorize('READ', 'TOPIC', topicName),
-    )
+    const [readable, denied] = splitBy(topics, ({ topicName }) => session.check('READ', 'TOPIC', topicName))
     const offsets = readable.flatMap(({ topicName, partitions }) =>
       partitions.map(({ partitionIndex, startOffset }) => ({
         topicName,

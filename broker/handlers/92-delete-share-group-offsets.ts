@@ -16,7 +16,7 @@ export const deleteShareGroupOffsetsHandler = brokerHandler({
     session.require('DELETE', 'GROUP', groupId)
     const [names, denied] = splitBy(
       topics.map(({ topicName }) => topicName),
-      (name) => session.authorize('READ', 'TOPIC', name),
+      (name) => session.check('READ', 'TOPIC', name),
     )
     const outcomes = await services.groups.shareRequestsOf(groupId).deleteStartOffsets(groupId, names)
     const error = new KafkaError('TOPIC_AUTHORIZATION_FAILED')

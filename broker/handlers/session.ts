@@ -94,6 +94,20 @@ export class Session {
     return this.#access === null || this.#access.allows(this.#requester, operation, { type, name })
   }
 
+  /** As `authorize`, and logs the decision. Use it for what the client has requested, and `authorize` to filter lists. */
+  check(operation: Operation, type: ResourceType, name: string): boolean {
+    return this.#access === null || this.#access.check(this.#requester, operation, { type, name })
+  }
+
+  /** As `check`, for operations that a permission on the cluster allows for all topics. */
+  checkTopicOrCluster(operation: 'CREATE' | 'DELETE', topic: string): boolean {
+    const needsCluster =
+      !this.authorize(operation, 'TOPIC', topic) && this.authorize(operation, 'CLUSTER', CLUSTER_NAME)
+    return needsCluster
+      ? this.check(operation, 'CLUSTER', CLUSTER_NAME)
+      : this.check(operation, 'TOPIC', topic)
+  }
+
   /** Returns true if the client may use the operation on at least one resource of this type. */
   authorizeAny(operation: Operation, type: ResourceType): boolean {
     return this.#access === null || this.#access.allowsAny(this.#requester, operation, type)
@@ -101,8 +115,7 @@ export class Session {
 
   /** Throws unless the client may use the operation on the resource. @throws KafkaError, for example TOPIC_AUTHORIZATION_FAILED. */
   require(operation: Operation, type: ResourceType, name: string): void {
-    if (this.#access === null || this.#access.check(this.#requester, operation, { type, name })) return
-    throw new KafkaError(DENIED[type])
+    if (!this.check(operation, type, name)) throw new KafkaError(DENIED[type])
   }
 
   /** Throws unless the client may use the operation on the cluster. @throws KafkaError CLUSTER_AUTHORIZATION_FAILED. */

@@ -43,6 +43,8 @@ export interface ListenerOptions {
   readonly otherConnectionCount?: () => number
   /** Counts a new connection. Returns false if the address has too many new connections. Default: no limit. */
   readonly mayConnect?: (address: string) => boolean
+  /** Counts a new connection. Returns the time that its first request must wait. Default: 0. */
+  readonly connectionDelayMs?: () => number
   readonly processor: FrameProcessor
   /** Null without TLS. */
   readonly tls?: Omit<TlsServerOptions, 'onRejected'> | null
@@ -144,6 +146,8 @@ export class Listener {
       },
     })
     this.#connections.set(id, serverConnection)
+    const delayMs = this.#options.connectionDelayMs?.() ?? 0
+    if (delayMs > 0) serverConnection.mute(delayMs)
   }
 
   /** Returns the name of the limit that another connection from `address` would exceed, or null. */

@@ -16,6 +16,7 @@ import { saslAuthenticate } from '../wire/generated/sasl-authenticate.ts'
 import { saslHandshake } from '../wire/generated/sasl-handshake.ts'
 import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
 import { ClientConnection } from './client-connection.ts'
+import { parseAddress } from './parse-address.ts'
 import { mechanismName, type SaslLogin, startExchange } from './sasl-login.ts'
 
 /** How a client connects to the brokers of a cluster. Another thread can receive this object. */
@@ -58,15 +59,6 @@ export function securedNetwork(
       }
       return authenticated
     },
-  }
-}
-
-/** Splits `host:port`. The host may be an IPv6 address in brackets. */
-function parseAddress(address: string): { readonly host: string; readonly port: number } {
-  const separator = address.lastIndexOf(':')
-  return {
-    host: address.slice(0, separator).replace(/^\[|\]$/g, ''),
-    port: Number(address.slice(separator + 1)),
   }
 }
 

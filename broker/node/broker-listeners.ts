@@ -182,6 +182,8 @@ export class BrokerListeners {
       maxIdleMs: connectionsMaxIdleMs,
       limits: configs,
       otherConnectionCount: () => (isInternal ? 0 : this.#otherConnectionCount(settings.name)),
+      connectionDelayMs: () =>
+        isInternal ? 0 : services.quotas.connectionDelayMs(configs().maxConnectionsPerSecond),
       mayConnect: (address) => isInternal || services.quotas.mayConnect(address),
       tls: tls === null ? null : { ...tls, clientAuth: this.#options.settings.clientAuth },
       processor: new RequestLoop<BrokerServices>({

@@ -35,6 +35,7 @@ import { TransactionVerifier } from '../transaction/verifier.ts'
 import { alterPartition } from '../wire/generated/alter-partition.ts'
 import { assignReplicasToDirs } from '../wire/generated/assign-replicas-to-dirs.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
+import { AuditLog } from './audit-log.ts'
 import { AutoTopics } from './auto-topics.ts'
 import { BrokerLifecycle } from './broker-lifecycle.ts'
 import { BrokerListeners } from './broker-listeners.ts'
@@ -216,17 +217,20 @@ class BrokerNode implements RunningNode {
     })
     this.#replicas.addListener(this.#transactions)
     this.#quotas = new ClientQuotas(runtime.clock, () => this.#broker.quotaWindow)
-    this.#schemas = new RegisteredSchemas({
-      runtime,
-      logger: logger.child('schemas'),
-      bootstrapServers: () =>
-        [...image.brokers.values()].flatMap(({ endpoints: [endpoint] }) =>
-          endpoint === undefined ? [] : [`${endpoint.host}:${endpoint.port}`],
-        ),
-    })
+    const bootstrapServers = () =>
+      [...image.brokers.values()].flatMap(({ endpoints: [endpoint] }) =>
+        endpoint === undefined ? [] : [`${endpoint.host}:${endpoint.port}`],
+      )
+    this.#schemas = new RegisteredSchemas({ runtime, logger: logger.child('schemas'), bootstrapServers })
+    const audit = new AuditLog({ runtime, logger: logger.child('audit'), bootstrapServers })
+    this.#resources.defer(() => audit.stop())
     this.#resources.defer(() => this.#schemas.stop())
     const settings = securitySettingsFrom(this.#configs.sources)
-    this.#access = createAccessControl({ settings, logger: logger.child('access') }, options.security)
+    this.#access = createAccessControl(
+      { settings, logger: logger.child('access') },
+      options.security,
+      audit.add,
+    )
     this.#listeners = new BrokerListeners({
       runtime,
       logger,

@@ -5,7 +5,7 @@ import type { ListenerSettings, NodeSecurity } from '../cluster/node-security.ts
 import type { BrokerSecuritySettings } from '../config/security-settings.ts'
 import { NO_SECURITY, type SessionSecurity } from '../handlers/session.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
-import { AccessControl } from '../security/access-control.ts'
+import { AccessControl, type Audit } from '../security/access-control.ts'
 import { loginWithToken } from '../security/delegation-tokens.ts'
 import { parsePrincipalMapping } from '../security/principal-mapping.ts'
 import type { SaslSettings } from '../security/sasl/authentication.ts'
@@ -26,6 +26,7 @@ interface SecurityContext {
 export function createAccessControl(
   { settings, logger }: Pick<SecurityContext, 'settings' | 'logger'>,
   security: NodeSecurity | null,
+  audit: Audit,
 ): AccessControl | null {
   if (!settings.hasAuthorizer) return null
   const internalUsers = security === null ? [] : [`User:${security.internal.username}`]
@@ -35,6 +36,11 @@ export function createAccessControl(
       allowsWithoutAcl: settings.allowsWithoutAcl,
     },
     logger,
+    settings.hasAuditLog
+      ? (event) => {
+          if (!internalUsers.includes(event.principal)) audit(event)
+        }
+      : null,
   )
 }
 

@@ -3,6 +3,7 @@
  * import `node:net`. `tls-sockets.ts` adds TLS, and `proxy-tunnel.ts` connects through a proxy.
  */
 import net from 'node:net'
+import { type Duplex } from 'node:stream'
 import tls from 'node:tls'
 import { assert } from '../base/assert.ts'
 import {
@@ -80,7 +81,7 @@ function openConnection(
     tls: tlsOptions,
     advertisedHost = host,
   }: Parameters<Network['connect']>[0],
-  tunnel: net.Socket | null,
+  tunnel: Duplex | null,
 ): Promise<NetworkConnection> {
   return new Promise((resolve, reject) => {
     // A TLS socket allocates its own memory.
@@ -160,12 +161,12 @@ class SocketConnection implements NetworkConnection {
   readonly localPort: number
   readonly peerName: string | null
   readonly certificate: ServerCertificate | null
-  readonly #socket: net.Socket
+  readonly #socket: Duplex
   readonly #reader: SocketReader | null
   #failure: NetworkError | null = null
 
   constructor(
-    socket: net.Socket,
+    socket: Duplex & Partial<Pick<net.Socket, 'remoteAddress' | 'remotePort' | 'localPort'>>,
     {
       reader = null,
       peerName = null,

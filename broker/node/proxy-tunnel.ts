@@ -1,7 +1,9 @@
-/** Opens connections through a SOCKS5 proxy, or through an HTTP proxy with the method CONNECT. */
+/** Opens connections through a SOCKS5 proxy, an SSH server, or an HTTP proxy with the method CONNECT. */
 import http from 'node:http'
 import type net from 'node:net'
+import { type Duplex } from 'node:stream'
 import { NetworkError, type ProxyServer } from '../base/network.ts'
+import { throughSsh } from './ssh-tunnel.ts'
 
 interface Target {
   readonly host: string
@@ -11,17 +13,21 @@ interface Target {
 }
 
 /** Returns a socket that is connected to the target. Rejects with NetworkError PROXY, or with the reason of the signal. */
-export async function openTunnel(proxy: ProxyServer, target: Target): Promise<net.Socket> {
+export async function openTunnel(proxy: ProxyServer, target: Target): Promise<Duplex> {
   try {
-    const socket = await (proxy.type === 'socks5' ? throughSocks(proxy, target) : throughHttp(proxy, target))
-    if (!target.signal?.aborted) return socket.setNoDelay(true)
+    const socket = await { socks5: throughSocks, http: throughHttp, ssh: throughSsh }[proxy.type](
+      proxy,
+      target,
+    )
+    if (!target.signal?.aborted) return socket
     socket.destroy()
   } catch (error) {
     target.signal?.throwIfAborted()
     const reason = error instanceof Error ? error.message : String(error)
+    const server = proxy.type === 'ssh' ? `SSH server ${proxy.host}` : `proxy ${proxy.host}:${proxy.port}`
     throw new NetworkError(
       'PROXY',
-      `The proxy ${proxy.host}:${proxy.port} did not connect to ${target.host}:${target.port}: ${reason}`,
+      `The ${server} did not connect to ${target.host}:${target.port}: ${reason}`,
       { cause: error },
     )
   }
@@ -37,7 +43,7 @@ async function throughSocks({ host, port, login }: ProxyServer, target: Target):
     destination: { host: target.host, port: target.port },
     timeout: target.timeoutMs,
   })
-  return socket
+  return socket.setNoDelay(true)
 }
 
 function throughHttp({ host, port, login }: ProxyServer, target: Target): Promise<net.Socket> {
@@ -58,7 +64,7 @@ function throughHttp({ host, port, login }: ProxyServer, target: Target): Promis
     })
     request.on('connect', (response, socket) => {
       if (response.statusCode === 200) {
-        resolve(socket as net.Socket) // an HTTP request without TLS uses a socket of node:net
+        resolve((socket as net.Socket).setNoDelay(true)) // an HTTP request without TLS uses a socket of node:net
         return
       }
       socket.destroy()

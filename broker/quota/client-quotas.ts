@@ -98,6 +98,15 @@ export class ClientQuotas {
     return perSecond === undefined || this.#measure(`connection ${address}`, perSecond, 1) === 0
   }
 
+  /**
+   * Counts a new connection for max.connection.creation.rate (KIP-612). Returns the milliseconds that it must wait, or 0.
+   * Kafka delays accepting the connection. Loupe delays its first request, because Node accepts connections itself.
+   */
+  connectionDelayMs(perSecond: number): number {
+    const { sampleCount, sampleMs } = this.#size()
+    return Math.min(sampleCount * sampleMs, this.#measure('connections', perSecond, 1))
+  }
+
   #measure(key: string, perSecond: number, value: number): number {
     const size = this.#size()
     const meter = this.#meterOf(key)

@@ -1,15 +1,27 @@
 /** The current authorizer of a broker. It logs denied requests and changes with the ACLs in the metadata image. */
 import type { Logger } from '../base/logger.ts'
 import type { Acl, Operation, ResourceType } from './acl.ts'
-import { Authorizer, type AuthorizerSettings, type Requester } from './authorizer.ts'
+import { type AccessDecision, Authorizer, type AuthorizerSettings, type Requester } from './authorizer.ts'
+
+/** A decision for the audit log. */
+export interface AuditEvent extends Requester, Pick<AccessDecision, 'isAllowed' | 'rule'> {
+  readonly operation: Operation
+  readonly resourceType: ResourceType
+  readonly resourceName: string
+}
+
+/** Receives decisions. It must not block. */
+export type Audit = (event: AuditEvent) => void
 
 /** Decides about all requests of a broker. */
 export class AccessControl {
   readonly #settings: AuthorizerSettings
   readonly #logger: Logger
+  readonly #audit: Audit | null
   #authorizer: Authorizer
 
-  constructor(settings: AuthorizerSettings, logger: Logger) {
+  constructor(settings: AuthorizerSettings, logger: Logger, audit: Audit | null = null) {
+    this.#audit = audit
     this.#settings = settings
     this.#logger = logger
     this.#authorizer = new Authorizer(settings, [])
@@ -29,13 +41,21 @@ export class AccessControl {
     return this.#authorizer.decide(requester, operation, resource).isAllowed
   }
 
-  /** As `allows`, and logs a denied request with the rule that decides. */
+  /** As `allows`, and adds the decision to the audit log. Logs a denied request with the rule that decides. */
   check(
     requester: Requester,
     operation: Operation,
     resource: { readonly type: ResourceType; readonly name: string },
   ): boolean {
     const { isAllowed, rule } = this.#authorizer.decide(requester, operation, resource)
+    this.#audit?.({
+      ...requester,
+      operation,
+      resourceType: resource.type,
+      resourceName: resource.name,
+      isAllowed,
+      rule,
+    })
     if (!isAllowed) {
       this.#logger.info('access denied', {
         principal: requester.principal,

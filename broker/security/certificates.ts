@@ -3,9 +3,9 @@
  * generates the keys; node-forge writes the certificates and the PKCS #12 files.
  */
 import { generateKeyPairSync, randomBytes } from 'node:crypto'
-import forge from 'node-forge'
 import { isIpAddress } from '../base/ip-address.ts'
 import { DAY_MS } from '../base/units.ts'
+import { type Asn1, forge } from './forge.ts'
 
 const KEY_BITS = 2_048
 const AUTHORITY_LIFETIME_MS = 3_650 * DAY_MS
@@ -59,9 +59,9 @@ export function createCertificate(
 
 /** Returns a PKCS #12 key store with the key and its certificates. Java and browsers can read it. */
 export function toKeyStore(own: Certificate, authority: string, password: string): Buffer {
-  const store = forge.pkcs12.toPkcs12Asn1(
-    forge.pki.privateKeyFromPem(own.key),
-    [own.certificate, authority].map((pem) => forge.pki.certificateFromPem(pem)),
+  const store = forge().pkcs12.toPkcs12Asn1(
+    forge().pki.privateKeyFromPem(own.key),
+    [own.certificate, authority].map((pem) => forge().pki.certificateFromPem(pem)),
     password,
     { algorithm: 'aes256', friendlyName: 'loupe' },
   )
@@ -81,8 +81,8 @@ function create(options: {
     publicKeyEncoding: { type: 'spki', format: 'pem' },
     privateKeyEncoding: { type: 'pkcs8', format: 'pem' },
   })
-  const certificate = forge.pki.createCertificate()
-  certificate.publicKey = forge.pki.publicKeyFromPem(publicKey)
+  const certificate = forge().pki.createCertificate()
+  certificate.publicKey = forge().pki.publicKeyFromPem(publicKey)
   certificate.serialNumber = `01${randomBytes(15).toString('hex')}` // a positive number
   certificate.validity.notBefore = new Date(options.nowMs - DAY_MS) // the clocks of clients may be slow
   certificate.validity.notAfter = new Date(options.endsAtMs)
@@ -91,13 +91,16 @@ function create(options: {
   certificate.setIssuer(
     options.issuer === null
       ? subject
-      : forge.pki.certificateFromPem(options.issuer.certificate).subject.attributes,
+      : forge().pki.certificateFromPem(options.issuer.certificate).subject.attributes,
   )
   certificate.setExtensions([...options.extensions])
-  certificate.sign(forge.pki.privateKeyFromPem(options.issuer?.key ?? privateKey), forge.md.sha256.create())
-  return { certificate: forge.pki.certificateToPem(certificate), key: privateKey }
+  certificate.sign(
+    forge().pki.privateKeyFromPem(options.issuer?.key ?? privateKey),
+    forge().md.sha256.create(),
+  )
+  return { certificate: forge().pki.certificateToPem(certificate), key: privateKey }
 }
 
-function toBuffer(value: forge.asn1.Asn1): Buffer {
-  return Buffer.from(forge.asn1.toDer(value).getBytes(), 'binary')
+function toBuffer(value: Asn1): Buffer {
+  return Buffer.from(forge().asn1.toDer(value).getBytes(), 'binary')
 }

@@ -3,8 +3,8 @@
  * format, not the file name.
  */
 import { createHash, timingSafeEqual, X509Certificate } from 'node:crypto'
-import forge from 'node-forge'
 import type { TlsIdentity } from '../base/network.ts'
+import { forge } from './forge.ts'
 
 /** The first bytes of a JKS file. Source: JavaKeyStore of the JDK. */
 const JKS_MAGIC = 0xfeed_feed
@@ -73,14 +73,14 @@ function pemCertificates({ bytes }: KeyStoreFile): X509Certificate[] {
 
 function p12({ bytes, password }: KeyStoreFile): X509Certificate[] {
   try {
-    const store = forge.pkcs12.pkcs12FromAsn1(forge.asn1.fromDer(bytes.toString('binary')), password)
+    const store = forge().pkcs12.pkcs12FromAsn1(forge().asn1.fromDer(bytes.toString('binary')), password)
     const bags = store.safeContents.flatMap(({ safeBags }) => safeBags)
     return bags
-      .filter(({ type }) => type === forge.pki.oids['certBag'])
+      .filter(({ type }) => type === forge().pki.oids['certBag'])
       .map(({ cert, asn1 }) => {
         // node-forge decodes only certificates with RSA keys. It returns the bytes of the others.
-        const source = cert === undefined || cert === null ? asn1 : forge.pki.certificateToAsn1(cert)
-        return certificate(Buffer.from(forge.asn1.toDer(source).getBytes(), 'binary'))
+        const source = cert === undefined || cert === null ? asn1 : forge().pki.certificateToAsn1(cert)
+        return certificate(Buffer.from(forge().asn1.toDer(source).getBytes(), 'binary'))
       })
   } catch (error) {
     if (error instanceof KeyStoreError) throw error
@@ -175,7 +175,7 @@ class JksReader {
 
 /** Decrypts a private key of a JKS file. Source: KeyProtector of the JDK. */
 function decryptJksKey(encrypted: Buffer, password: string): Buffer {
-  const info = forge.asn1.fromDer(encrypted.toString('binary'))
+  const info = forge().asn1.fromDer(encrypted.toString('binary'))
   const [, data] = Array.isArray(info.value) ? info.value : []
   const bytes = Buffer.from(typeof data?.value === 'string' ? data.value : '', 'binary')
   const secret = utf16(password)

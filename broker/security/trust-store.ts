@@ -3,10 +3,7 @@
  * `trustedKeyUsage`, which node-forge cannot write. Source: RFC 7292, and PKCS12KeyStore of the JDK.
  */
 import { createHmac, randomBytes } from 'node:crypto'
-import forge from 'node-forge'
-
-const { asn1, pkcs12, pki } = forge
-const { Class, Type } = asn1
+import { type Asn1, forge } from './forge.ts'
 
 /** Object ids. The last two are from Oracle and RFC 5280. */
 const OID = {
@@ -26,8 +23,6 @@ const SHA1_BYTES = 20
 /** The purpose of a key for the checksum (RFC 7292, appendix B.3). */
 const MAC_KEY_ID = 3
 
-type Node = forge.asn1.Asn1
-
 /** Returns a trust store with one certificate, which is given in PEM format. */
 export function toTrustStore(certificate: string, password: string): Buffer {
   const bag = sequence(
@@ -35,19 +30,19 @@ export function toTrustStore(certificate: string, password: string): Buffer {
     context(
       sequence(
         oid(OID.x509Certificate),
-        context(octets(der(pki.certificateToAsn1(pki.certificateFromPem(certificate))))),
+        context(octets(der(forge().pki.certificateToAsn1(forge().pki.certificateFromPem(certificate))))),
       ),
     ),
-    node(Type.SET, [
-      attribute(OID.friendlyName, node(Type.BMPSTRING, 'loupe-ca')),
+    node(forge().asn1.Type.SET, [
+      attribute(OID.friendlyName, node(forge().asn1.Type.BMPSTRING, 'loupe-ca')),
       attribute(OID.trustedKeyUsage, oid(OID.anyExtendedKeyUsage)),
     ]),
   )
   const safe = der(sequence(content(der(sequence(bag)))))
   const salt = randomBytes(SALT_BYTES)
-  const key = pkcs12.generateKey(
+  const key = forge().pkcs12.generateKey(
     password,
-    forge.util.createBuffer(salt.toString('binary')),
+    forge().util.createBuffer(salt.toString('binary')),
     MAC_KEY_ID,
     MAC_ITERATIONS,
     SHA1_BYTES,
@@ -56,46 +51,46 @@ export function toTrustStore(certificate: string, password: string): Buffer {
     .update(safe, 'binary')
     .digest('binary')
   const macData = sequence(
-    sequence(sequence(oid(OID.sha1), node(Type.NULL, '')), octets(mac)),
+    sequence(sequence(oid(OID.sha1), node(forge().asn1.Type.NULL, '')), octets(mac)),
     octets(salt.toString('binary')),
     integer(MAC_ITERATIONS),
   )
   return Buffer.from(der(sequence(integer(3), content(safe), macData)), 'binary')
 }
 
-function node(type: forge.asn1.Type, value: string | Node[]): Node {
-  return asn1.create(Class.UNIVERSAL, type, typeof value !== 'string', value)
+function node(type: Asn1['type'], value: string | Asn1[]): Asn1 {
+  return forge().asn1.create(forge().asn1.Class.UNIVERSAL, type, typeof value !== 'string', value)
 }
 
-function sequence(...children: Node[]): Node {
-  return node(Type.SEQUENCE, children)
+function sequence(...children: Asn1[]): Asn1 {
+  return node(forge().asn1.Type.SEQUENCE, children)
 }
 
-function context(child: Node): Node {
-  return asn1.create(Class.CONTEXT_SPECIFIC, 0, true, [child])
+function context(child: Asn1): Asn1 {
+  return forge().asn1.create(forge().asn1.Class.CONTEXT_SPECIFIC, 0, true, [child])
 }
 
-function oid(id: string): Node {
-  return node(Type.OID, asn1.oidToDer(id).getBytes())
+function oid(id: string): Asn1 {
+  return node(forge().asn1.Type.OID, forge().asn1.oidToDer(id).getBytes())
 }
 
-function octets(bytes: string): Node {
-  return node(Type.OCTETSTRING, bytes)
+function octets(bytes: string): Asn1 {
+  return node(forge().asn1.Type.OCTETSTRING, bytes)
 }
 
-function integer(value: number): Node {
-  return node(Type.INTEGER, asn1.integerToDer(value).getBytes())
+function integer(value: number): Asn1 {
+  return node(forge().asn1.Type.INTEGER, forge().asn1.integerToDer(value).getBytes())
 }
 
-function attribute(id: string, value: Node): Node {
-  return sequence(oid(id), node(Type.SET, [value]))
+function attribute(id: string, value: Asn1): Asn1 {
+  return sequence(oid(id), node(forge().asn1.Type.SET, [value]))
 }
 
-function content(bytes: string): Node {
+function content(bytes: string): Asn1 {
   return sequence(oid(OID.data), context(octets(bytes)))
 }
 
 /** node-forge represents bytes as strings with one character per byte. */
-function der(value: Node): string {
-  return asn1.toDer(value).getBytes()
+function der(value: Asn1): string {
+  return forge().asn1.toDer(value).getBytes()
 }

@@ -14,6 +14,8 @@ const ROOT = path.resolve(import.meta.dirname, '../..')
 
 const CLUSTER_ID = 'bG91cGUtaW50ZXJvcC0wMQ'
 
+type ServerConfig = Readonly<Record<string, string | number>>
+
 const POLL_INTERVAL_MS = 300
 
 export const apacheKafkaProgram: Program = {
@@ -35,7 +37,10 @@ export const apacheKafkaProgram: Program = {
 }
 
 /** Starts as many brokers as `run` has. The first broker is also the controller. Returns the bootstrap servers. */
-export async function startApacheKafka(run: Run): Promise<string> {
+export async function startApacheKafka(
+  run: Run,
+  configure: (config: ServerConfig) => ServerConfig = (config) => config,
+): Promise<string> {
   const controllerPort = await freePort()
   const nodes = await Promise.all(
     Array.from({ length: run.brokers }, async (_, index) => ({ id: index + 1, port: await freePort() })),
@@ -43,7 +48,13 @@ export async function startApacheKafka(run: Run): Promise<string> {
   const startedNodes: StartedCommand[] = []
   for (const node of nodes) {
     const configPath = path.join(run.folder, `server-${node.id}.properties`)
-    fs.writeFileSync(configPath, serverConfig(run, { ...node, controllerPort }))
+    const config = configure(serverConfig(run, { ...node, controllerPort }))
+    fs.writeFileSync(
+      configPath,
+      Object.entries(config)
+        .map(([name, value]) => `${name}=${value}\n`)
+        .join(''),
+    )
     const format = ['format', '--cluster-id', CLUSTER_ID, '--config', configPath]
     await run.commands.run(javaCommand('kafka.tools.StorageTool', format))
     startedNodes.push(run.commands.start(javaCommand('kafka.Kafka', [configPath])))
@@ -56,11 +67,11 @@ export async function startApacheKafka(run: Run): Promise<string> {
 function serverConfig(
   { brokers, folder }: Run,
   node: { readonly id: number; readonly port: number; readonly controllerPort: number },
-): string {
+): ServerConfig {
   const isController = node.id === 1
   const listeners = [`PLAINTEXT://127.0.0.1:${node.port}`]
   if (isController) listeners.push(`CONTROLLER://127.0.0.1:${node.controllerPort}`)
-  const config = {
+  return {
     'node.id': node.id,
     'process.roles': isController ? 'broker,controller' : 'broker',
     'controller.quorum.voters': `1@127.0.0.1:${node.controllerPort}`,
@@ -75,9 +86,6 @@ function serverConfig(
     'share.coordinator.state.topic.replication.factor': brokers,
     'share.coordinator.state.topic.min.isr': 1,
   }
-  return Object.entries(config)
-    .map(([name, value]) => `${name}=${value}\n`)
-    .join('')
 }
 
 /** The time limit of the program ends the wait. */
@@ -95,7 +103,7 @@ async function waitForBrokers(run: Run, nodes: readonly StartedCommand[]): Promi
 }
 
 /** A port that was free a moment ago. */
-function freePort(): Promise<number> {
+export function freePort(): Promise<number> {
   return new Promise((resolve, reject) => {
     const server = net.createServer()
     server.once('error', reject)

@@ -7,6 +7,8 @@ import { recordTools } from './kafka-tools/records.ts'
 import { topicTools } from './kafka-tools/topics.ts'
 import { offsetResetProgram } from './offset-resets.ts'
 import type { Program, Run } from './program.ts'
+import { securedKafkaProgram } from './security/secured-kafka.ts'
+import { securityToolsProgram } from './security/security-tools.ts'
 import { goCommand, goTestCommand, pythonCommand, rustCommand } from './toolchains.ts'
 
 /** Runs a test program of this folder with the bootstrap servers of the cluster. The exit code is the result. */
@@ -118,6 +120,8 @@ export const programs: readonly Program[] = [
   ...javaPrograms,
   apacheKafkaProgram,
   offsetResetProgram,
+  securedKafkaProgram,
+  securityToolsProgram,
   ...goPrograms,
   ...otherPrograms,
 ]

@@ -34,7 +34,7 @@ test('secures the local cluster, keeps its records, and masks them', { tag: '@el
     }),
   )
   await goTo(page, 'Local cluster')
-  await page.getByText('Secure this cluster').click()
+  await page.getByRole('switch', { name: 'Secure this cluster' }).click()
   await button(page, 'Restart cluster').click()
   await expect(page.getByRole('dialog')).toContainText('security.protocol=SASL_SSL', {
     timeout: scaledMs(60_000),
@@ -123,13 +123,48 @@ test('stages a user', async ({ loupe: { page } }) => {
   await button(page, 'Done').click()
 })
 
-test('keeps secrets out of the files and the page', async ({ loupe: { dataDirectory, pageErrors } }) => {
+const CONNECTION_PASSWORD = 'password-of-the-connection'
+
+test('imports a connection, duplicates it and exports both', async ({ loupe: { page, dataDirectory } }) => {
+  await goTo(page, 'Settings')
+  await button(page, 'Import…').click()
+  const connection = {
+    name: 'Shop',
+    bootstrapServers: '127.0.0.1:1',
+    color: 1,
+    environment: 'staging',
+    guard: 'ask',
+    secrets: { password: CONNECTION_PASSWORD },
+  }
+  await page.locator('input[type=file]').setInputFiles({
+    name: 'shop.json',
+    mimeType: 'application/json',
+    buffer: Buffer.from(JSON.stringify({ loupeConnections: [connection] })),
+  })
+  await expect(page.getByRole('dialog')).toContainText('127.0.0.1:1')
+  await confirm(page, 'Add 1 connection')
+  await button(page, 'Duplicate Shop').click()
+  await expect(field(page, 'Name')).toHaveValue('Shop (2)')
+  await button(page, 'Use a proxy or an SSH tunnel').click()
+  await field(page, 'Proxy or SSH tunnel').fill('ssh://bastion')
+  await confirm(page, 'Save')
+  await goTo(page, 'Settings')
+  await button(page, 'Export…').click()
+  await field(page, 'Folder').fill(dataDirectory)
+  await button(page, 'Export without passwords').click()
+  expect(fs.readFileSync(await field(page, 'File').inputValue(), 'utf8')).toContain('ssh://bastion')
+  await page.keyboard.press('Escape')
+})
+
+test('keeps secrets out of the files and the page', async ({
+  loupe: { page, dataDirectory, pageErrors },
+}) => {
   const files = fs
     .readdirSync(dataDirectory, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => path.join(entry.parentPath, entry.name))
   const passwordFile = files.find((file) => path.basename(file) === 'passwords') ?? ''
-  const secrets = [USER_PASSWORD, ...fs.readFileSync(passwordFile, 'utf8').split('\n')]
+  const secrets = [USER_PASSWORD, CONNECTION_PASSWORD, ...fs.readFileSync(passwordFile, 'utf8').split('\n')]
   const hasSecret = (content: Buffer | string) => secrets.some((secret) => content.includes(secret))
   // The cluster creates these two files for its clients. Only the owner can read them.
   expect(
@@ -138,8 +173,21 @@ test('keeps secrets out of the files and the page', async ({ loupe: { dataDirect
       .map((file) => path.basename(file))
       .sort(),
   ).toEqual(['client.properties', 'passwords'])
+  // The reload removes the passwords that this test has typed. The services must not send them back.
+  await page.reload()
+  await button(page, 'Edit Shop').click()
+  const heap = await heapOf(page)
+  expect([heap.includes('ssh://bastion'), hasSecret(heap)]).toEqual([true, false])
   expect(pageErrors).toEqual([])
 })
+
+async function heapOf(page: Page): Promise<string> {
+  const session = await page.context().newCDPSession(page)
+  const chunks: string[] = []
+  session.on('HeapProfiler.addHeapSnapshotChunk', ({ chunk }) => chunks.push(chunk))
+  await session.send('HeapProfiler.takeHeapSnapshot')
+  return chunks.join('')
+}
 
 function readIfPresent(file: string): Buffer | string {
   try {

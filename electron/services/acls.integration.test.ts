@@ -271,3 +271,20 @@ it('sets a quota and undoes the change', async () => {
   await apply(undo)
   await expect.poll(listQuotas).toEqual([])
 })
+
+it('names the operation that a denied call needs', async () => {
+  const name = 'guarded'
+  await connections
+    .client(admin)
+    .admin.createTopics([{ name, partitionCount: 1, replicationFactor: 1, configs: new Map() }])
+  await apply({ type: 'createAcl', acl: acl({ resourceName: name }) })
+  const client = connections.client(anonymous)
+  await expect.poll(async () => (await client.metadata({ fresh: true })).topics.has(name)).toBe(true)
+  const [configs] = await client.admin.describeConfigs([{ type: 'topic', name }])
+  expect(configs?.error?.message).toContain('DescribeConfigs on the topic')
+  expect((await client.admin.deleteTopics([name]))[0]?.error?.message).toContain('Delete on the topic')
+  await expect(client.admin.listQuotas()).rejects.toThrow('DescribeConfigs on the cluster')
+  await expect(client.producer().send({ topic: name, key: null, value: null })).rejects.toThrow(
+    'Write on the topic',
+  )
+})

@@ -5,7 +5,7 @@
 
 import { type ClientAccess, type KafkaClient, KafkaError } from '#broker'
 import { describeError } from '#broker/base/logger'
-import { NetworkError } from '#broker/base/network'
+import { NetworkError, type TlsIdentity } from '#broker/base/network'
 import type { ClusterChange } from '#contract/changes'
 import { AppError, type AppErrorCode } from '#contract/errors'
 import { type MaskingRules } from '#contract/settings'
@@ -39,6 +39,8 @@ export interface RegistryAddress {
   readonly url: string
   /** The value of the header `Authorization`; null without authentication. */
   readonly authorization: string | null
+  /** The client certificate, and certificates to trust in addition to the public authorities. */
+  readonly tls?: TlsIdentity
 }
 
 /** An entry of the activity log. */

@@ -7,6 +7,7 @@ import type { SchemaText } from '#broker/serde/schema-codec'
 import type { SchemaKey } from '#broker/serde/schema-frame'
 import { AppError, type AppErrorCode } from '#contract/errors'
 import type { RegistryAddress } from './cluster-access.ts'
+import { fetchWithCertificates } from './fetch-with-certificates.ts'
 import { asSentence } from './sentence.ts'
 
 /** Default timeout of one request. */
@@ -50,12 +51,14 @@ export interface RegistryRequest {
 export class RegistryClient {
   readonly #url: string
   readonly #authorization: string | null
+  readonly #tls: RegistryAddress['tls']
   readonly #timeoutMs: number
   readonly #schemas = new Map<SchemaKey, Promise<SchemaText>>()
 
-  constructor({ url, authorization }: RegistryAddress, { timeoutMs = REQUEST_TIMEOUT_MS } = {}) {
+  constructor({ url, authorization, tls }: RegistryAddress, { timeoutMs = REQUEST_TIMEOUT_MS } = {}) {
     this.#url = url.replace(/\/+$/, '')
     this.#authorization = authorization
+    this.#tls = tls
     this.#timeoutMs = timeoutMs
   }
 
@@ -67,10 +70,11 @@ export class RegistryClient {
   async request<Reply extends z.ZodType>(reply: Reply, request: RegistryRequest): Promise<z.output<Reply>> {
     const { method = 'GET', path, body, signal } = request
     const limit = AbortSignal.timeout(this.#timeoutMs)
-    let response: Response
+    let response: Pick<Response, 'ok' | 'status' | 'text'>
     let text: string
     try {
-      response = await fetch(`${this.#url}/${path}`, {
+      const url = `${this.#url}/${path}`
+      const options = {
         method,
         headers: {
           accept: 'application/vnd.schemaregistry.v1+json, application/json',
@@ -79,7 +83,10 @@ export class RegistryClient {
         },
         signal: signal === undefined ? limit : AbortSignal.any([signal, limit]),
         ...(body === undefined ? {} : { body: JSON.stringify(body) }),
-      })
+      }
+      response = await (this.#tls === undefined
+        ? fetch(url, options)
+        : fetchWithCertificates(url, options, this.#tls))
       text = await response.text()
     } catch (error) {
       throw unreachable(this.#url, error, limit.aborted ? this.#timeoutMs : null)
@@ -151,9 +158,12 @@ function parseJson(text: string): unknown {
 function unreachable(url: string, error: unknown, timeoutMs: number | null): AppError {
   const cause = error instanceof Error && error.cause !== undefined ? error.cause : error
   const reason = timeoutMs === null ? describeError(cause) : `no response within ${timeoutMs / 1_000} s`
+  const advice = /certificate/i.test(reason)
+    ? ' Check “Trusted certificates” and “Client certificate” of the connection.'
+    : ''
   return new AppError(
     timeoutMs === null ? 'not-connected' : 'timeout',
-    `The schema registry at ${url} is not reachable: ${asSentence(reason)}`,
+    `The schema registry at ${url} is not reachable: ${asSentence(reason)}${advice}`,
     { isRetriable: true, cause: error },
   )
 }

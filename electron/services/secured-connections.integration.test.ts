@@ -1,8 +1,13 @@
 /** The app connects to a secured cluster, as to a cluster of a company. */
+
+import { once } from 'node:events'
 import fs from 'node:fs'
+import https from 'node:https'
+import type { AddressInfo } from 'node:net'
 import os from 'node:os'
 import path from 'node:path'
-import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { systemRuntime } from '#broker'
 import { type RunningCluster, startCluster } from '#broker/start-cluster'
 import {
   type ConnectionSecrets,
@@ -10,8 +15,13 @@ import {
   NO_CONNECTION_SECURITY,
   type TestStep,
 } from '#contract/connections'
+import { AUTOMATIC_FORMATS, type ScanInput } from '#contract/messages'
 import { ConnectionId } from '#contract/values'
 import { connectionsIn } from '../testing/connections-fixture.ts'
+import { NO_SSH_SERVER, useSshServer } from '../testing/ssh-server.ts'
+import { registryAddressOf } from './connections/client-access.ts'
+import { createRecordsService } from './messages/records-service.ts'
+import { RegistryClient } from './registry-client.ts'
 
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-secured-'))
 const connections = connectionsIn(dataDirectory)
@@ -25,8 +35,11 @@ beforeAll(async () => {
   cluster = await startCluster({
     brokers: 1,
     security: 'sasl_ssl',
-    listeners: [{ name: 'CERTIFICATE', protocol: 'SSL' }],
-    configs: { 'ssl.client.auth': 'requested' },
+    listeners: [
+      { name: 'CERTIFICATE', protocol: 'SSL' },
+      { name: 'OPEN', protocol: 'PLAINTEXT' },
+    ],
+    configs: { 'ssl.client.auth': 'requested', 'audit.log.enable': 'true' },
     schemaRegistry: true,
   })
   if (cluster.client === undefined) throw new TypeError('the cluster is secured')
@@ -160,4 +173,161 @@ describe('the connection test', () => {
       'registry ok',
     ])
   })
+})
+
+const saveAdmin = (name: string, change: Partial<ConnectionSecurity> = {}) =>
+  save(name, { security: { ...scram(), ...change }, secrets: { password: client.password } })
+
+it('exports connections, and imports them with their passwords only with the passphrase', async () => {
+  await connections.service.duplicate({ connectionId: await saveAdmin('moved') }, context())
+  const exportWith = async (passphrase: string) =>
+    fs.readFileSync(
+      (await connections.service.export({ folder: dataDirectory, passphrase }, context())).filePath,
+      'utf8',
+    )
+  const plain = await exportWith('')
+  const text = await exportWith('open')
+  expect(plain + text).not.toContain(client.password)
+  const other = connectionsIn(fs.mkdtempSync(file('other-')))
+  onTestFinished(() => other.dispose())
+  const read = (content: string, passphrase = '') =>
+    other.service.import({ text: content, passphrase, isPreview: false }, context())
+  await expect(read(text, 'wrong')).rejects.toThrow('passphrase is wrong')
+  await expect(read('{}')).rejects.toThrow('not an export of Loupe')
+  await read(text, 'open')
+  const connectionId = ConnectionId.parse(other.profiles().find(({ name }) => name === 'moved (2)')?.id)
+  expect((await other.client(connectionId).admin.describeCluster()).brokers).toHaveLength(1)
+  expect(new Set((await read(plain)).map(({ outcome }) => outcome))).toEqual(new Set(['skipped']))
+  await read(plain.replaceAll(cluster.bootstrap, 'other.example:9092'))
+  expect(
+    other
+      .profiles()
+      .filter(({ bootstrapServers }) => bootstrapServers === 'other.example:9092')
+      .flatMap(({ savedSecrets }) => savedSecrets),
+  ).toEqual([])
+})
+
+it('sends the client certificate and the token to a schema registry', async () => {
+  const pem = fs.readFileSync(path.join(path.dirname(client.propertiesFile), 'broker.pem'))
+  const server = https.createServer(
+    { key: pem, cert: pem, ca: client.authority, requestCert: true },
+    ({ headers }, response) => response.end(JSON.stringify([{ subject: headers.authorization, version: 1 }])),
+  )
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => void server.close())
+  const url = `https://127.0.0.1:${(server.address() as AddressInfo).port}` // the server uses TCP
+  const read = (security: ConnectionSecurity, secrets: ConnectionSecrets) =>
+    new RegistryClient(registryAddressOf(url, security, secrets)).versionsOf(1)
+  expect(
+    await read(scram(), { clientKey: client.key + client.certificate, registryPassword: 'token' }),
+  ).toMatchObject([{ subject: 'Bearer token' }])
+  await expect(read(scram(), {})).rejects.toThrow('is not reachable')
+  await expect(read(NO_CONNECTION_SECURITY, {})).rejects.toThrow('Trusted certificates')
+})
+
+function recordsOf(connectionId: ConnectionId, topic: string) {
+  const records = createRecordsService({
+    ...systemRuntime,
+    clientFor: () => connections.client(connectionId),
+    schemasFor: () => null,
+  })
+  const input: ScanInput = {
+    connectionId,
+    topic,
+    from: { type: 'earliest' },
+    to: { type: 'latest' },
+    order: 'oldest',
+    partitions: [],
+    limit: 1_000,
+    readLimit: null,
+    filters: [],
+    predicate: '',
+    isolation: 'readCommitted',
+  }
+  const call = { ...connections.address(connectionId), masking: { fields: ['pin'], patterns: ['\\w+@shop'] } }
+  return {
+    first: () =>
+      records.get(
+        { ...call, address: { topic, topicId: null, partition: 0, offset: 0 }, formats: AUTOMATIC_FORMATS },
+        context(),
+      ),
+    exported: async () => {
+      const filePath = path.join(fs.mkdtempSync(file('export-')), 'records')
+      for await (const progress of records.export({ ...call, input, format: 'ndjson', filePath }, context()))
+        expect(progress.failedPartitions).toEqual([])
+      return fs.readFileSync(filePath, 'utf8')
+    },
+  }
+}
+
+async function produce(id: ConnectionId, topic: string, value: string): Promise<void> {
+  const kafka = connections.client(id)
+  await kafka.admin.createTopics([{ name: topic, partitionCount: 1, replicationFactor: 1 }])
+  await kafka
+    .producer()
+    .send({
+      topic,
+      key: Buffer.from('hidden@shop'),
+      value: Buffer.from(value),
+      headers: [{ key: 'PIN', value: Buffer.from('hidden') }],
+    })
+}
+
+it('masks keys, values, headers and bytes of records and exports', async () => {
+  const id = await saveAdmin('masked')
+  await produce(id, 'cards', '{"pin":"hidden","kind":"debit"}')
+  const record = await recordsOf(id, 'cards').first()
+  const payloads = [record.key, record.value, ...record.headers.map(({ value }) => value)]
+  const bytes = payloads.map(({ base64 }) => Buffer.from(base64 ?? '', 'base64').toString()).join()
+  for (const text of [JSON.stringify(record), bytes, await recordsOf(id, 'cards').exported()]) {
+    expect(text).toContain('debit')
+    expect(text).not.toContain('hidden')
+  }
+})
+
+it('writes allowed and denied requests to the audit log', async () => {
+  const id = await saveAdmin('auditor')
+  await produce(id, 'audited', 'x')
+  const anonymous = await save('anonymous', {
+    bootstrapServers: cluster.listeners['CERTIFICATE'] ?? '',
+    security: { ...scram(), protocol: 'SSL' },
+    secrets: {},
+  })
+  await connections.client(anonymous).admin.deleteTopics(['audited'])
+  const { exported } = recordsOf(id, '_audit_log')
+  await expect.poll(exported).toMatch(/User:ANONYMOUS.*DELETE.*audited.*false/)
+  expect(await exported()).toMatch(/User:admin.*WRITE.*audited.*super-user/)
+  expect(await exported()).not.toContain('loupe-internal')
+})
+
+it('reaches the brokers through an SSH server, and explains why it cannot', async ({ skip }) => {
+  const restore = useSshServer(fs.mkdtempSync(file('ssh-'))) ?? skip(NO_SSH_SERVER)
+  onTestFinished(restore)
+  const id = await saveAdmin('ssh', { proxy: 'ssh://bastion' })
+  await produce(id, 'tunnelled', 'x'.repeat(400_000))
+  expect((await recordsOf(id, 'tunnelled').first()).value.sizeBytes).toBe(400_000)
+  const plain = await save('ssh without TLS', {
+    bootstrapServers: cluster.listeners['OPEN'] ?? '',
+    security: { ...NO_CONNECTION_SECURITY, proxy: 'ssh://bastion' },
+    secrets: {},
+  })
+  expect((await describeBy(plain)).brokers).toHaveLength(1)
+  for (const [proxy, reason] of [
+    ['ssh://unknown', 'host key is unknown'],
+    ['ssh://missing@bastion', 'none of your keys'],
+    ['ssh://bastion', 'Connection refused'],
+  ] as const) {
+    const steps = connections.service.test(
+      {
+        bootstrapServers: '127.0.0.1:1',
+        schemaRegistry: null,
+        security: { ...NO_CONNECTION_SECURITY, proxy },
+        secrets: {},
+      },
+      context(),
+    )
+    expect((await steps[Symbol.asyncIterator]().next()).value).toMatchObject({
+      detail: expect.stringContaining(reason),
+    })
+  }
 })

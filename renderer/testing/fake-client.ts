@@ -170,6 +170,9 @@ function fakeConnections(context: FakeContext, options: FakeClientOptions): AppC
   )
   return {
     list: async () => [...profiles.values()],
+    duplicate: unsupported,
+    export: unsupported,
+    import: unsupported,
     save: async (input) => {
       const id = ConnectionId.parse(input.id ?? `remote-${profiles.size}`)
       const profile: ConnectionProfile = {
@@ -291,4 +294,8 @@ function fakeWorkspace(): AppClient['workspace'] {
     },
     write: async () => ({}),
   }
+}
+
+function unsupported(): Promise<never> {
+  return Promise.reject(new AppError('unsupported', 'The preview does not support this action.'))
 }

@@ -29,7 +29,7 @@ export function describeAcls(core: ClientCore, scope: CallScope): Promise<Acl[]>
         }),
         { broker: 'any', scope },
       )
-      throwIfError(response.errorCode, response.errorMessage)
+      throwIfError(response.errorCode, response.errorMessage, 'Describe')
       return response.resources.flatMap(({ resourceType, resourceName, patternType, acls }) =>
         acls.map(({ principal, host, operation, permissionType }) => ({
           resourceType,
@@ -101,5 +101,5 @@ function outcomeOf(
 ): KafkaError | null {
   return result === undefined
     ? new KafkaError('UNKNOWN_SERVER_ERROR', "The broker's response has no result for this item")
-    : errorOf(result.errorCode, result.errorMessage)
+    : errorOf(result.errorCode, result.errorMessage, 'Alter')
 }

@@ -112,7 +112,7 @@ async function alterIncrementally(
     }),
     { broker: targetOf(resource), scope },
   )
-  for (const row of response.responses) throwIfError(row.errorCode, row.errorMessage)
+  for (const row of response.responses) throwIfError(row.errorCode, row.errorMessage, 'AlterConfigs')
 }
 
 /** AlterConfigs replaces all configs, so the request also contains the configs that do not change. */
@@ -147,7 +147,7 @@ async function alterWithExistingConfigs(
     }),
     { broker: targetOf(resource), scope },
   )
-  for (const row of response.responses) throwIfError(row.errorCode, row.errorMessage)
+  for (const row of response.responses) throwIfError(row.errorCode, row.errorMessage, 'AlterConfigs')
 }
 
 function applyChange(
@@ -200,7 +200,7 @@ function resultsOf(
       documentation: config.documentation,
       synonyms: config.synonyms.map(({ name, value, source }) => ({ name, value, sourceId: source })),
     }))
-    outcomes.set(item, errorOf(row.errorCode, row.errorMessage) ?? configs)
+    outcomes.set(item, errorOf(row.errorCode, row.errorMessage, 'DescribeConfigs') ?? configs)
   }
   return outcomes
 }

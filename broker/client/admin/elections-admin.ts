@@ -33,10 +33,10 @@ export function electPreferredLeaders(
         }),
         { broker: 'controller', scope },
       )
-      throwIfError(response.errorCode)
+      throwIfError(response.errorCode, null, 'Alter')
       return response.replicaElectionResults.flatMap(({ topic, partitionResult }) =>
         partitionResult.map(({ partitionId, errorCode, errorMessage }): ElectionOutcome => {
-          const error = errorOf(errorCode, errorMessage)
+          const error = errorOf(errorCode, errorMessage, 'Alter')
           const isNotNeeded = error?.errorName === 'ELECTION_NOT_NEEDED'
           return {
             topic,

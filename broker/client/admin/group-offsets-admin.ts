@@ -51,7 +51,10 @@ export async function listGroupOffsets(
       const groups =
         response.groups.length > 0 ? response.groups : [{ ...response, groupId: requested[0] ?? '' }]
       for (const group of groups) {
-        outcomes.set(group.groupId, errorOf(group.errorCode) ?? toCommittedOffsets(group.topics))
+        outcomes.set(
+          group.groupId,
+          errorOf(group.errorCode, null, 'Describe') ?? toCommittedOffsets(group.topics),
+        )
       }
       unanswered = unanswered.slice(requested.length)
     }
@@ -93,12 +96,15 @@ export function deleteGroupOffsets(
       }),
       { broker, scope },
     )
-    throwIfError(response.errorCode)
+    throwIfError(response.errorCode, null, 'Delete')
     const errorByKey = new Map(
       response.topics.flatMap(({ name, partitions: rows }) =>
         rows.map(
           (row) =>
-            [partitionKey({ topic: name, partition: row.partitionIndex }), errorOf(row.errorCode)] as const,
+            [
+              partitionKey({ topic: name, partition: row.partitionIndex }),
+              errorOf(row.errorCode, null, 'Read'),
+            ] as const,
         ),
       ),
     )
@@ -120,7 +126,7 @@ function toCommittedOffsets(topics: readonly OffsetRow[]): CommittedOffset[] {
         offset: row.committedOffset,
         leaderEpoch: row.committedLeaderEpoch,
         metadata: row.metadata ?? '',
-        error: errorOf(row.errorCode),
+        error: errorOf(row.errorCode, null, 'Describe'),
       })),
   )
 }

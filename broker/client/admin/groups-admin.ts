@@ -87,7 +87,7 @@ export async function describeGroups(
     let outcomeById: ReadonlyMap<string, GroupDescription | KafkaError> = new Map(
       response.groups.map((group) => [
         group.groupId,
-        errorOf(group.errorCode, group.errorMessage) ?? descriptionOf(group, broker),
+        errorOf(group.errorCode, group.errorMessage, 'Describe') ?? descriptionOf(group, broker),
       ]),
     )
     for (const describeKind of [describeConsumerGroups, describeShareGroups, explainUndescribedGroups]) {
@@ -152,7 +152,7 @@ async function describeConsumerGroups(
   )
   const outcomeById = new Map<string, GroupDescription | KafkaError>()
   for (const group of groups) {
-    const error = errorOf(group.errorCode, group.errorMessage)
+    const error = errorOf(group.errorCode, group.errorMessage, 'Describe')
     if (error?.errorName === 'GROUP_ID_NOT_FOUND') continue
     outcomeById.set(group.groupId, error ?? consumerDescriptionOf(group, target.broker))
   }
@@ -195,7 +195,7 @@ export async function deleteGroups(
 ): Promise<{ readonly groupId: string; readonly error: KafkaError | null }[]> {
   const work = sendToCoordinators<null>(core, scope, async (broker, items) => {
     const response = await core.request(deleteGroupsApi, () => ({ groupsNames: items }), { broker, scope })
-    return new Map(response.results.map((row) => [row.groupId, errorOf(row.errorCode)]))
+    return new Map(response.results.map((row) => [row.groupId, errorOf(row.errorCode, null, 'Delete')]))
   })
   const outcomes = await sendItems(core, scope, { items: groupIds, work })
   return [...outcomes].map(([groupId, error]) => ({ groupId, error }))
@@ -220,7 +220,7 @@ export async function removeGroupMember(
           : { groupId, members: [{ memberId: member.memberId, groupInstanceId: member.instanceId }] },
       { broker, scope },
     )
-    throwIfError(response.errorCode)
+    throwIfError(response.errorCode, null, 'Read')
     for (const { errorCode } of response.members) throwIfError(errorCode)
   })
 }

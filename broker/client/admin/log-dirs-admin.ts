@@ -24,7 +24,9 @@ export async function describeLogDirs(
           broker: brokerId,
           scope,
         })
-        return new Map([[brokerId, errorOf(response.errorCode) ?? summaryOf(brokerId, response)]])
+        return new Map([
+          [brokerId, errorOf(response.errorCode, null, 'Describe') ?? summaryOf(brokerId, response)],
+        ])
       },
       onFailure: () => core.invalidateMetadata(),
     },

@@ -72,7 +72,7 @@ export async function listOffsets(
       const row = rowByKey.get(partitionKey(item))
       if (row === undefined) continue
       const result = { offset: row.offset, timestampMs: row.timestamp, leaderEpoch: row.leaderEpoch }
-      outcomes.set(item, errorOf(row.errorCode) ?? result)
+      outcomes.set(item, errorOf(row.errorCode, null, 'Describe') ?? result)
     }
     return outcomes
   })

@@ -63,10 +63,10 @@ async function requestQuorum(core: ClientCore, scope: CallScope) {
     () => ({ topics: [{ topicName: METADATA_TOPIC, partitions: [{ partitionIndex: 0 }] }] }),
     { broker: 'any', scope },
   )
-  throwIfError(response.errorCode, response.errorMessage)
+  throwIfError(response.errorCode, response.errorMessage, 'Describe')
   const partition = response.topics[0]?.partitions[0]
   if (partition === undefined) throw new KafkaError('UNKNOWN_TOPIC_OR_PARTITION')
-  throwIfError(partition.errorCode, partition.errorMessage)
+  throwIfError(partition.errorCode, partition.errorMessage, 'Describe')
   return partition
 }
 
@@ -100,7 +100,7 @@ export function unregisterBroker(core: ClientCore, brokerId: number, scope: Call
         broker: 'controller',
         scope,
       })
-      throwIfError(response.errorCode, response.errorMessage)
+      throwIfError(response.errorCode, response.errorMessage, 'Alter')
     },
     onFailure: () => core.invalidateMetadata(),
   })

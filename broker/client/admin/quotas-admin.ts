@@ -15,7 +15,7 @@ export function listQuotas(core: ClientCore, scope: CallScope): ReturnType<Admin
         broker: 'controller',
         scope,
       })
-      throwIfError(response.errorCode, response.errorMessage)
+      throwIfError(response.errorCode, response.errorMessage, 'DescribeConfigs')
       return response.entries ?? []
     },
     onFailure: () => core.invalidateMetadata(),
@@ -38,7 +38,7 @@ export function alterQuota(
         broker: 'controller',
         scope,
       })
-      for (const { errorCode, errorMessage } of entries) throwIfError(errorCode, errorMessage)
+      for (const { errorCode, errorMessage } of entries) throwIfError(errorCode, errorMessage, 'AlterConfigs')
     },
     onFailure: () => core.invalidateMetadata(),
   })

@@ -30,12 +30,12 @@ export function alterReassignments(
         }),
         { broker: 'controller', scope },
       )
-      throwIfError(response.errorCode, response.errorMessage)
+      throwIfError(response.errorCode, response.errorMessage, 'Alter')
       return response.responses.flatMap(({ name, partitions }) =>
         partitions.map(({ partitionIndex, errorCode, errorMessage }) => ({
           topic: name,
           partition: partitionIndex,
-          error: errorOf(errorCode, errorMessage),
+          error: errorOf(errorCode, errorMessage, 'Alter'),
         })),
       )
     },
@@ -55,7 +55,7 @@ export function listReassignments(core: ClientCore, scope: CallScope): Promise<O
         }),
         { broker: 'controller', scope },
       )
-      throwIfError(response.errorCode, response.errorMessage)
+      throwIfError(response.errorCode, response.errorMessage, 'Describe')
       return response.topics.flatMap(({ name, partitions }) =>
         partitions.map(({ partitionIndex, replicas, addingReplicas, removingReplicas }) => ({
           topic: name,

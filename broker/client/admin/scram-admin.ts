@@ -20,7 +20,7 @@ export function listScramUsers(core: ClientCore, scope: CallScope): Promise<Scra
         broker: 'controller',
         scope,
       })
-      throwIfError(response.errorCode, response.errorMessage)
+      throwIfError(response.errorCode, response.errorMessage, 'Describe')
       return response.results.map(({ user, credentialInfos }) => ({
         name: user,
         mechanisms: credentialInfos.flatMap(({ mechanism }) => scramNameOf(mechanism) ?? []),
@@ -69,7 +69,7 @@ function alter(
       const [result] = results
       if (result === undefined)
         throw new KafkaError('UNKNOWN_SERVER_ERROR', "The broker's response has no result for this user")
-      throwIfError(result.errorCode, result.errorMessage)
+      throwIfError(result.errorCode, result.errorMessage, 'Alter')
     },
     onFailure: () => core.invalidateMetadata(),
   })

@@ -41,7 +41,7 @@ export async function describeShareGroups(
   )
   const outcomeById = new Map<string, GroupDescription | KafkaError>()
   for (const group of groups) {
-    const error = errorOf(group.errorCode, group.errorMessage)
+    const error = errorOf(group.errorCode, group.errorMessage, 'Describe')
     // If share groups are disabled, the cluster has no share groups.
     if (error?.errorName === 'GROUP_ID_NOT_FOUND' || error?.errorName === 'UNSUPPORTED_VERSION') continue
     outcomeById.set(group.groupId, error ?? descriptionOf(group, target.broker))
@@ -64,7 +64,7 @@ export async function listShareGroupOffsets(
     return new Map(
       response.groups.map(({ groupId, errorCode, errorMessage, topics }) => [
         groupId,
-        errorOf(errorCode, errorMessage) ?? offsetsOf(topics),
+        errorOf(errorCode, errorMessage, 'Describe') ?? offsetsOf(topics),
       ]),
     )
   })
@@ -101,12 +101,12 @@ export function alterShareGroupOffsets(
       }),
       { broker, scope },
     )
-    throwIfError(errorCode, errorMessage)
+    throwIfError(errorCode, errorMessage, 'Read')
     const errorByKey = new Map(
       responses.flatMap(({ topicName, partitions }) =>
         partitions.map((row) => [
           partitionKey({ topic: topicName, partition: row.partitionIndex }),
-          errorOf(row.errorCode, row.errorMessage),
+          errorOf(row.errorCode, row.errorMessage, 'Read'),
         ]),
       ),
     )
@@ -131,10 +131,10 @@ export function deleteShareGroupOffsets(
       () => ({ groupId, topics: topics.map((topicName) => ({ topicName })) }),
       { broker, scope },
     )
-    throwIfError(errorCode, errorMessage)
+    throwIfError(errorCode, errorMessage, 'Delete')
     return responses.map((row) => ({
       name: row.topicName,
-      error: errorOf(row.errorCode, row.errorMessage),
+      error: errorOf(row.errorCode, row.errorMessage, 'Read'),
     }))
   })
 }
@@ -159,7 +159,7 @@ function offsetsOf(topics: readonly OffsetRows[]): ShareOffset[] {
       startOffset: row.startOffset < 0 ? null : row.startOffset,
       leaderEpoch: row.leaderEpoch,
       lagRecords: row.lag < 0 ? null : row.lag,
-      error: errorOf(row.errorCode, row.errorMessage),
+      error: errorOf(row.errorCode, row.errorMessage, 'Describe'),
     })),
   )
 }

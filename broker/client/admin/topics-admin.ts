@@ -41,7 +41,9 @@ export async function createTopics(
     for (const row of response.topics) {
       if (row.errorCode === 0 && row.topicId !== ZERO_UUID) idByName.set(row.name, row.topicId)
     }
-    return new Map(response.topics.map((row) => [row.name, errorOf(row.errorCode, row.errorMessage)]))
+    return new Map(
+      response.topics.map((row) => [row.name, errorOf(row.errorCode, row.errorMessage, 'Create')]),
+    )
   })
   return topics.map(({ name }) => ({
     name,
@@ -72,7 +74,7 @@ export async function deleteTopics(
         { broker: 'controller', scope },
       )
       return new Map(
-        response.responses.map((row) => [row.name ?? '', errorOf(row.errorCode, row.errorMessage)]),
+        response.responses.map((row) => [row.name ?? '', errorOf(row.errorCode, row.errorMessage, 'Delete')]),
       )
     },
   )
@@ -95,7 +97,9 @@ export async function createPartitions(
       }),
       { broker: 'controller', scope },
     )
-    return new Map(response.results.map((row) => [row.name, errorOf(row.errorCode, row.errorMessage)]))
+    return new Map(
+      response.results.map((row) => [row.name, errorOf(row.errorCode, row.errorMessage, 'Alter')]),
+    )
   })
   const error = outcomes.get(topic.name)
   if (error) throw error
@@ -133,7 +137,9 @@ export async function deleteRecords(
     return new Map(
       group.flatMap((item) => {
         const row = rowByKey.get(partitionKey(item))
-        return row === undefined ? [] : [[item, errorOf(row.errorCode) ?? row.lowWatermark] as const]
+        return row === undefined
+          ? []
+          : [[item, errorOf(row.errorCode, null, 'Delete') ?? row.lowWatermark] as const]
       }),
     )
   })

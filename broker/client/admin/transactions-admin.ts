@@ -98,7 +98,7 @@ export async function describeProducers(
       items.map((item) => {
         const row = rows.get(partitionKey(item))
         if (row === undefined) return [item, missingResult]
-        const error = errorOf(row.errorCode, row.errorMessage)
+        const error = errorOf(row.errorCode, row.errorMessage, 'Read')
         if (error !== null) return [item, error]
         const producers = row.activeProducers.map((producer) => ({
           producerId: producer.producerId,
@@ -145,7 +145,7 @@ export async function abortTransaction(
     const error =
       code === undefined
         ? new KafkaError('UNKNOWN_SERVER_ERROR', "The broker's response has no result for this item")
-        : errorOf(code)
+        : errorOf(code, null, 'Alter')
     return new Map(items.map((item) => [item, error ?? { topic, partition, error: null }]))
   })
   const [outcome] = (await sendItems(core, scope, { items: [transaction], work })).values()

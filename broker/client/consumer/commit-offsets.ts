@@ -54,7 +54,7 @@ export function commitOffsets(
     const errorByKey = new Map<string, KafkaError | null>()
     for (const { name, partitions } of response.topics) {
       for (const row of partitions) {
-        const error = errorOf(row.errorCode)
+        const error = errorOf(row.errorCode, null, 'Read')
         // A broker that is not the coordinator returns this error for every partition, so the whole commit is
         // retried.
         if (error !== null && (COORDINATOR_ERRORS.has(error.errorName) || isLoading(error))) throw error

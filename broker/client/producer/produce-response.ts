@@ -54,7 +54,7 @@ export function outcomesOf(
 }
 
 function failureOf(row: ProduceResponsePartition): KafkaError | null {
-  const error = errorOf(row.errorCode, row.errorMessage)
+  const error = errorOf(row.errorCode, row.errorMessage, 'Write')
   if (error === null || row.recordErrors.length === 0) return error
   return new RejectedRecordsError(
     error.message,

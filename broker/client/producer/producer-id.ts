@@ -2,7 +2,7 @@ import { initProducerId } from '../../wire/generated/init-producer-id.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { ClientCore } from '../client-core.ts'
 import type { TopicPartition } from '../client-types.ts'
-import { throwIfError } from '../failures.ts'
+import { errorOf, throwIfError } from '../failures.ts'
 import { backoffMs } from '../retry.ts'
 import type { ProducerIdentity } from './partition-queue.ts'
 
@@ -91,6 +91,12 @@ export class ProducerId implements ProducerIdSource {
       () => ({ transactionalId: null, transactionTimeoutMs: UNUSED_TRANSACTION_TIMEOUT_MS }),
       { broker: 'any', scope: this.#core.scope({}, this.#core.requestTimeoutMs) },
     )
+    // Kafka also gives a producer id to every user that may write to a topic (KIP-679).
+    if (errorOf(response.errorCode)?.errorName === 'CLUSTER_AUTHORIZATION_FAILED')
+      throw new KafkaError(
+        'CLUSTER_AUTHORIZATION_FAILED',
+        'The user of this connection needs the operation Write on the topic, or IdempotentWrite on the cluster.',
+      )
     throwIfError(response.errorCode)
     return {
       producerId: response.producerId,

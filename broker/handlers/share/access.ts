@@ -14,7 +14,7 @@ export function splitByReadAccess<Part extends { readonly topicId: Uuid }>(
 ): readonly [readable: Part[], denied: Part[]] {
   return splitBy(partitions, ({ topicId }) => {
     const topic = services.image.topics.getById(topicId)
-    return topic === undefined || session.authorize('READ', 'TOPIC', topic.name)
+    return topic === undefined || session.check('READ', 'TOPIC', topic.name)
   })
 }
 

@@ -5,6 +5,7 @@ import type { ProxyServer, TlsClientOptions } from '#broker/base/network'
 import { KeyStoreError, type KeyStoreFile, readKeyStore, readTrustStore } from '#broker/security/key-store'
 import type { ConnectionSecrets, ConnectionSecurity } from '#contract/connections'
 import { AppError } from '#contract/errors'
+import { type RegistryAddress } from '../cluster-access.ts'
 
 /** Null for a connection without TLS, SASL, proxy and other addresses. @throws AppError invalid-input with the reason. */
 export function clientAccessOf(
@@ -19,8 +20,27 @@ export function clientAccessOf(
   return { sasl, tls, proxy, addresses }
 }
 
+/** Returns true if the registry uses the trusted certificates or the client certificate of the connection. */
+function hasRegistryTls(
+  url: string,
+  { trustStore, keyStore }: ConnectionSecurity,
+  { clientKey = '' }: ConnectionSecrets,
+): boolean {
+  return /^https:/i.test(url) && [trustStore, keyStore, clientKey].some((source) => source !== '')
+}
+
+/** Reads the key stores. @throws AppError invalid-input with the reason. */
+export function registryAddressOf(
+  url: string,
+  security: ConnectionSecurity,
+  secrets: ConnectionSecrets,
+): RegistryAddress {
+  const address = { url, authorization: registryAuthorizationOf(security, secrets) }
+  return hasRegistryTls(url, security, secrets) ? { ...address, tls: tlsOf(security, secrets) } : address
+}
+
 /** The value of the header `Authorization` for the schema registry; null without authentication. */
-export function registryAuthorizationOf(
+function registryAuthorizationOf(
   { registryUsername }: ConnectionSecurity,
   { registryPassword = '' }: ConnectionSecrets,
 ): string | null {
@@ -94,11 +114,13 @@ function proxyOf(
   { proxyPassword = '' }: ConnectionSecrets,
 ): ProxyServer | null {
   if (proxy === '') return null
-  const { protocol, hostname, port, username } = new URL(proxy.replace(/^socks5:/i, 'http:'))
+  if (!URL.canParse(proxy)) throw new AppError('invalid-input', 'The address of the proxy is invalid.')
+  const { protocol, hostname, port, username } = new URL(proxy)
+  const type = protocol === 'ssh:' ? 'ssh' : protocol === 'http:' ? 'http' : 'socks5'
   return {
-    type: protocol === 'http:' && !/^socks5:/i.test(proxy) ? 'http' : 'socks5',
+    type,
     host: hostname.replace(/^\[|\]$/g, ''),
-    port: Number(port === '' ? 80 : port), // a URL object omits the default port
+    port: port === '' && type === 'http' ? 80 : Number(port), // a URL object omits the default port
     login: username === '' ? null : { username: decodeURIComponent(username), password: proxyPassword },
   }
 }

@@ -4,6 +4,7 @@ import type { KafkaClientOptions } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import type { NetworkConnection } from '#broker/base/network'
+import { parseAddress } from '#broker/net/parse-address'
 import type { TestStep } from '#contract/connections'
 import { asSentence } from '../sentence.ts'
 
@@ -55,25 +56,16 @@ const ADVICE: Readonly<Record<TestStep['step'], string>> = {
   registry: '',
 }
 
-/** Splits `host:port`. The host may be an IPv6 address in brackets. */
-export function parseServer(server: string): { readonly host: string; readonly port: number } {
-  const separator = server.lastIndexOf(':')
-  return {
-    host: server.slice(0, separator).replace(/^\[|\]$/g, ''),
-    port: Number(server.slice(separator + 1)),
-  }
-}
-
 /** Returns the IP addresses of a `host:port`. */
 export async function resolve(server: string): Promise<string> {
-  const addresses = await dns.lookup(parseServer(server).host, { all: true })
+  const addresses = await dns.lookup(parseAddress(server).host, { all: true })
   return addresses.map(({ address }) => address).join(', ')
 }
 
 /** Opens a connection and closes it. Returns the closed connection. */
 export async function openOnce({ runtime, signal }: StepContext, server: string): Promise<NetworkConnection> {
   const connection = await runtime.network.connect({
-    ...parseServer(server),
+    ...parseAddress(server),
     timeoutMs: STEP_TIMEOUT_MS,
     signal,
   })
@@ -85,5 +77,5 @@ export async function openOnce({ runtime, signal }: StepContext, server: string)
 /** Opens a connection and closes it. */
 export async function connect(context: StepContext, server: string): Promise<string> {
   const { remoteHost, remotePort } = await openOnce(context, server)
-  return `Connected to ${remoteHost}:${remotePort}`
+  return remoteHost === '' ? 'Connected through the SSH tunnel' : `Connected to ${remoteHost}:${remotePort}`
 }

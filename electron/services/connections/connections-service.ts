@@ -20,9 +20,16 @@ import { type MaskingRules } from '#contract/settings'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { MAX_PROFILES, type ProfileStore } from '../../store/profile-store.ts'
 import { type SecretStore, withChanges } from '../../store/secret-store.ts'
-import type { ClusterAccess, ClusterAddress, GuardedChange, RecordActivity } from '../cluster-access.ts'
+import type {
+  ClusterAccess,
+  ClusterAddress,
+  GuardedChange,
+  RecordActivity,
+  RegistryAddress,
+} from '../cluster-access.ts'
 import { watchEvents } from '../watch.ts'
-import { clientAccessOf, registryAuthorizationOf } from './client-access.ts'
+import { clientAccessOf, registryAddressOf } from './client-access.ts'
+import { connectionTransfer } from './connection-transfer.ts'
 import { type BrokerAddress, diagnoseBrokers } from './diagnose-brokers.ts'
 import { testConnection } from './test-connection.ts'
 
@@ -44,6 +51,8 @@ interface OpenClient {
   readonly client: KafkaClient
   readonly bootstrapServers: string
   readonly access: ClientAccess | null
+  /** Cached, because it contains the content of key stores. */
+  registry?: RegistryAddress
   /** The brokers in the last response. */
   brokers: readonly BrokerAddress[]
   lastUsedMs: number
@@ -88,6 +97,11 @@ export class Connections implements ClusterAccess {
     return {
       list: async () => this.profiles(),
       save: (input) => this.#save(input),
+      ...connectionTransfer({
+        profiles: () => this.profiles(),
+        secretsOf: (id) => this.#options.secrets.get(id),
+        save: (input) => this.#save(input),
+      }),
       remove: async ({ connectionId }) => this.#remove(connectionId),
       test: ({ id, secrets, ...settings }, { signal }) => {
         const saved = id === undefined ? {} : this.#options.secrets.get(id)
@@ -153,11 +167,13 @@ export class Connections implements ClusterAccess {
   address(connectionId: ConnectionId): ClusterAddress {
     this.client(connectionId) // this also starts the periodic checks of the connection
     const { schemaRegistry: url, security, ...profile } = this.#profile(connectionId)
-    const authorization = registryAuthorizationOf(security, this.#options.secrets.get(connectionId))
+    const openClient = this.#openClients.get(connectionId)
+    if (openClient !== undefined && url !== null && openClient.registry?.url !== url)
+      openClient.registry = registryAddressOf(url, security, this.#options.secrets.get(connectionId))
     return {
       bootstrapServers: serversOf(profile),
-      access: this.#openClients.get(connectionId)?.access ?? null,
-      schemaRegistry: url === null ? null : { url, authorization },
+      access: openClient?.access ?? null,
+      schemaRegistry: url === null ? null : (openClient?.registry ?? null),
       masking: this.#options.masking(),
     }
   }

@@ -8,7 +8,7 @@ import { type ClientAccess, KafkaClient, securedNetwork } from '#broker'
 import { DAY_MS } from '#broker/base/units'
 import type { ConnectionSecrets, ConnectionSecurity, TestStep } from '#contract/connections'
 import { RegistryClient } from '../registry-client.ts'
-import { clientAccessOf, registryAuthorizationOf } from './client-access.ts'
+import { clientAccessOf, registryAddressOf } from './client-access.ts'
 import { connect, openOnce, resolve, runStep, STEP_TIMEOUT_MS, type StepContext } from './connection-steps.ts'
 import { checkClock, checkPermissions, findAddressOf } from './inspect-cluster.ts'
 
@@ -139,8 +139,9 @@ function testRegistry(context: TestContext): Promise<TestStep> {
   const { schemaRegistry, security, secrets } = context.settings
   const url = schemaRegistry ?? ''
   return runStep(context, { step: 'registry', target: url }, async () => {
-    const authorization = registryAuthorizationOf(security, secrets)
-    const registry = new RegistryClient({ url, authorization }, { timeoutMs: STEP_TIMEOUT_MS })
+    const registry = new RegistryClient(registryAddressOf(url, security, secrets), {
+      timeoutMs: STEP_TIMEOUT_MS,
+    })
     const subjects = await registry.request(z.array(z.string()), {
       path: 'subjects',
       signal: context.signal,

@@ -1,11 +1,9 @@
 /** Exports records as a job of the app. */
-import { existsSync } from 'node:fs'
-import os from 'node:os'
 import path from 'node:path'
 import type { Clock } from '#broker/base/clock'
-import { AppError } from '#contract/errors'
 import type { ExportInput } from '#contract/messages'
 import type { ClusterAddress } from '../cluster-access.ts'
+import { exportFilePath } from '../export-file.ts'
 import type { JobRunner } from '../job-runner.ts'
 import type { ExportProgress } from './export-records.ts'
 import { PauseGate } from './pause-gate.ts'
@@ -23,15 +21,7 @@ export function startExport(
   { folder, format, scan }: ExportInput,
   { jobs, records, clock, address }: ExportParts,
 ): { readonly jobId: string; readonly filePath: string } {
-  const target = folder.trim() === '' ? downloadsFolder() : folder.trim()
-  if (!path.isAbsolute(target)) {
-    throw new AppError(
-      'invalid-input',
-      `“${target}” is not an absolute path. Enter a path such as ${downloadsFolder()}.`,
-    )
-  }
-  const time = new Date(clock.nowMs()).toISOString().replace(/[-:]/g, '').replace('T', '-').slice(0, 15)
-  const filePath = path.join(target, `${scan.topic}-${time}.${format}`)
+  const filePath = exportFilePath({ folder, name: scan.topic, format, nowMs: clock.nowMs() })
   const pause = new PauseGate()
   const { id } = jobs.start({
     connectionId: scan.connectionId,
@@ -65,9 +55,4 @@ function resultText(
   const failed = missing.length === 0 ? '' : ` Partitions ${missing.join(', ')} could not be read completely.`
   const count = last?.recordCount ?? 0
   return `${count} ${count === 1 ? 'record' : 'records'} written to ${filePath}.${failed}`
-}
-
-function downloadsFolder(): string {
-  const downloads = path.join(os.homedir(), 'Downloads')
-  return existsSync(downloads) ? downloads : os.homedir()
 }

@@ -35,21 +35,29 @@ export function NetworkFields(props: SecurityFieldsProps) {
         <>
           <div className="form-columns">
             <TextField
-              label="Proxy"
+              label="Proxy or SSH tunnel"
+              help="socks5://host:port, http://host:port or ssh://user@host"
               value={security.proxy}
               onChange={(proxy) => onChange({ security: { ...security, proxy: proxy.trim() } })}
               placeholder="socks5://proxy.example.org:1080"
               error={problems.proxy}
               isData
             />
-            <SecretField {...props} name="proxyPassword" label="Proxy password" />
+            {/^ssh:/i.test(security.proxy) ? (
+              <p className="muted">
+                Loupe runs ssh with your keys, your agent and ~/.ssh/config. It reaches every broker through
+                this server.
+              </p>
+            ) : (
+              <SecretField {...props} name="proxyPassword" label="Proxy password" />
+            )}
           </div>
           <AddressList {...props} />
         </>
       ) : (
         <div className="row">
           <Button variant="quiet" onClick={() => setIsExpanded(true)}>
-            Use a proxy
+            Use a proxy or an SSH tunnel
           </Button>
         </div>
       )}

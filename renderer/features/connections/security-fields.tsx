@@ -46,7 +46,9 @@ export function SecurityFields(props: SecurityFieldsProps) {
         onChange={(protocol) => change({ protocol })}
       />
       {security.protocol.startsWith('SASL') && <LoginFields {...props} change={change} />}
-      {security.protocol.endsWith('SSL') && <TlsFields {...props} change={change} />}
+      {(security.protocol.endsWith('SSL') || /^https:/i.test(props.draft.schemaRegistry ?? '')) && (
+        <TlsFields {...props} change={change} />
+      )}
     </>
   )
 }

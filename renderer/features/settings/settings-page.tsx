@@ -17,6 +17,7 @@ import { Page, PageScroll } from '../../ui/page.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { NumberField, Switch } from '../../ui/text-field.tsx'
 import { About } from './about.tsx'
+import { DuplicateButton, TransferButtons } from './connection-transfer.tsx'
 import { MaskingControls } from './masking-controls.tsx'
 import { SETTINGS } from './settings-list.ts'
 import './settings.css'
@@ -204,19 +205,23 @@ function ConnectionList() {
               </span>
             </div>
             {profile.kind === 'remote' && (
-              <Button
-                isSmall
-                aria-label={`Edit ${profile.name}`}
-                onClick={() => openConnectionDialog(profile)}
-              >
-                Edit
-              </Button>
+              <div className="row">
+                <DuplicateButton profile={profile} />{' '}
+                <Button
+                  isSmall
+                  aria-label={`Edit ${profile.name}`}
+                  onClick={() => openConnectionDialog(profile)}
+                >
+                  Edit
+                </Button>
+              </div>
             )}
           </div>
         )
       })}
-      <div className="settings-more">
+      <div className="settings-more row">
         <Button onClick={() => openConnectionDialog(null)}>Add connection</Button>
+        <TransferButtons />
       </div>
     </>
   )

@@ -1,0 +1,72 @@
+/**
+ * Connects through an SSH server with the program `ssh` of OpenSSH, so that the keys, the agent, the known hosts and
+ * `~/.ssh/config` of the user apply. Each connection has its own process. No local port is opened.
+ */
+import { spawn } from 'node:child_process'
+import { Duplex } from 'node:stream'
+import { NetworkError, type ProxyServer } from '../base/network.ts'
+
+/** `ssh` logs this text at the level DEBUG2 when the server has connected to the target. */
+const CONNECTED = /channel \d+: open confirm/
+
+/** A shared connection (ControlPath) does not log `CONNECTED`. */
+const OPTIONS = ['BatchMode=yes', 'LogLevel=DEBUG2', 'ControlPath=none', 'ServerAliveInterval=15']
+
+/** Number of characters at the end of the log that are kept for an error message. */
+const KEPT_LOG_CHARACTERS = 8_192
+
+const ADVICE: readonly (readonly [RegExp, string])[] = [
+  [
+    /Host key verification failed/,
+    'its host key is unknown or has changed. Connect once with ssh in a terminal, and check the key',
+  ],
+  [
+    /Permission denied/,
+    'it accepts none of your keys. Check the user name, and add the key with ssh-add or in ~/.ssh/config',
+  ],
+]
+
+/** Rejects with the reason of `ssh`. The process ends with the returned stream. */
+export function throughSsh(
+  { host, port, login }: ProxyServer,
+  target: { readonly host: string; readonly port: number; readonly timeoutMs: number },
+): Promise<Duplex> {
+  const args = [
+    ...OPTIONS.map((option) => `-o${option}`),
+    ...(port === 0 ? [] : [`-p${port}`]),
+    ...(login === null ? [] : [`-l${login.username}`]),
+    `-W[${target.host}]:${target.port}`,
+    '--',
+    host,
+  ]
+  return new Promise((resolve, reject) => {
+    const ssh = spawn('ssh', args, { windowsHide: true })
+    const fail = (reason: string) => {
+      clearTimeout(timer)
+      ssh.kill()
+      reject(new NetworkError('PROXY', reason))
+    }
+    const timer = setTimeout(() => fail(`no response within ${target.timeoutMs} ms`), target.timeoutMs)
+    let log = ''
+    ssh.on('error', ({ message }) => fail(`the program ssh did not start (${message}). Install OpenSSH`))
+    ssh.on('close', () => fail(reasonOf(log)))
+    ssh.stderr.on('data', (chunk: Buffer) => {
+      log = log.slice(-KEPT_LOG_CHARACTERS) + chunk.toString()
+      if (!CONNECTED.test(log)) return
+      clearTimeout(timer)
+      ssh.stderr.removeAllListeners('data').resume()
+      const stream = Duplex.from({ readable: ssh.stdout, writable: ssh.stdin })
+      stream.on('error', () => {}) // `destroy` also emits an error; the owner of the stream handles 'close'
+      resolve(stream.on('end', () => stream.destroy()).on('close', () => ssh.kill()))
+    })
+  })
+}
+
+function reasonOf(log: string): string {
+  const lines = log.split(/\r?\n/).filter((line) => !/^(debug|stdio forwarding|$)/.test(line))
+  return (
+    ADVICE.find(([pattern]) => lines.some((line) => pattern.test(line)))?.[1] ??
+    lines.at(-1) ??
+    'ssh has ended'
+  )
+}

@@ -1,0 +1,10 @@
+import { createRequire } from 'node:module'
+import type Forge from 'node-forge'
+
+/** A value in ASN.1. */
+export type Asn1 = Forge.asn1.Asn1
+
+/** Loads node-forge on first use. Most threads import this folder, but never read or write a key store. */
+export function forge(): typeof Forge {
+  return createRequire(import.meta.url)('node-forge')
+}

@@ -1,0 +1,33 @@
+/** Runs Kafka's tools for ACLs, users, quotas and tokens with the `client.properties` of a secured cluster. */
+import { startCluster } from '#broker'
+import { expectText } from '../checks.ts'
+import { runTool, type ToolName } from '../kafka-tools/tool.ts'
+import type { Program } from '../program.ts'
+
+export const securityToolsProgram: Program = {
+  name: 'Security tools',
+  toolchain: 'java',
+  package: 'kafka',
+  checks: 'kafka-acls, kafka-configs (SCRAM, quotas) and kafka-delegation-tokens over SASL_SSL',
+  limitMs: 400_000,
+  run: async (run) => {
+    const cluster = await startCluster({ brokers: run.brokers, security: 'sasl_ssl' })
+    const tool = (name: ToolName, text: string) =>
+      runTool(
+        { ...run, bootstrap: cluster.bootstrap },
+        name,
+        `--command-config ${cluster.client?.propertiesFile} ${text}`,
+      )
+    const user = '--entity-type users --entity-name billing'
+    try {
+      await tool('kafka-acls', '--add --allow-principal User:billing --producer --topic orders')
+      expectText(await tool('kafka-acls', '--list'), 'principal=User:billing, host=*, operation=WRITE')
+      await tool('kafka-configs', `--alter ${user} --add-config SCRAM-SHA-512=[password=secret]`)
+      await tool('kafka-configs', `--alter ${user} --add-config producer_byte_rate=1024`)
+      expectText(await tool('kafka-configs', `--describe ${user}`), /producer_byte_rate=1024.*SCRAM-SHA-512/s)
+      expectText(await tool('kafka-delegation-tokens', '--create --max-life-time-period -1'), 'User:admin')
+    } finally {
+      await cluster.stop()
+    }
+  },
+}

@@ -1,0 +1,137 @@
+/**
+ * Sends damaged requests to a secured broker: before, during and after the authentication of a user without
+ * permissions. LOUPE_FUZZ_SECONDS sets a longer duration.
+ */
+
+import { createHash } from 'node:crypto'
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { setTimeout as sleep } from 'node:timers/promises'
+import { UnsecuredJWT } from 'jose'
+import { expect, it, onTestFinished } from 'vitest'
+import { internalAccessTo, KafkaClient, openLocalCluster, runtimeWith } from '#broker'
+import { brokerTable } from '#broker/handlers/table'
+import { ROWS, TOPIC } from '#broker/testing/access-table'
+import { TEST_LIMIT_MS } from '#broker/testing/time-limits'
+import { apiVersions } from '#broker/wire/generated/api-versions'
+import { saslAuthenticate } from '#broker/wire/generated/sasl-authenticate'
+import { saslHandshake } from '#broker/wire/generated/sasl-handshake'
+import { ConnectionClosed, RawClient, requestBytes } from './raw-client.ts'
+
+const DURATION_MS = Number(process.env['LOUPE_FUZZ_SECONDS'] ?? 2) * 1_000
+const CLIENTS = 4
+const PAUSE_MS = 5
+const SECRET = 'confidential'
+const CORRELATION_ID = 77
+/** The API key, the version and the correlation id stay valid, so that the request reaches its handler. */
+const KEPT_BYTES = 8
+/** A damaged request can be a long poll, or have no response. */
+const RESPONSE_WAIT_MS = 300
+
+it('survives damaged requests, and reveals and changes nothing', {
+  timeout: DURATION_MS + TEST_LIMIT_MS,
+}, async () => {
+  const cluster = openLocalCluster({
+    brokers: 1,
+    port: 0,
+    isPortStrict: false,
+    dataDir: fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-fuzz-')),
+    ephemeral: true,
+    profile: 'fast',
+    security: 'sasl_plaintext',
+    logLevel: 'error',
+    configs: {
+      'sasl.enabled.mechanisms': 'PLAIN,SCRAM-SHA-512,OAUTHBEARER',
+      'connection.failed.authentication.delay.ms': '0',
+    },
+  })
+  onTestFinished(() => cluster.dispose())
+  await cluster.start()
+  const { bootstrapServers, credentials } = internalAccessTo(cluster)
+  const client = new KafkaClient({ bootstrapServers, clientId: 'owner', runtime: runtimeWith(credentials) })
+  onTestFinished(() => client.close())
+  await client.admin.createTopics(
+    [SECRET, TOPIC].map((name) => ({ name, partitionCount: 1, replicationFactor: 1 })),
+  )
+  const produce = () => client.producer().send({ topic: TOPIC, key: null, value: Buffer.from(SECRET) })
+  await produce()
+  const topics = async () => (await client.metadata({ fresh: true })).topics
+  const topicId = (await topics()).get(TOPIC)?.topicId ?? ''
+  const requests = ROWS.map(({ key, request, version }) => {
+    const handler = brokerTable.get(key)
+    // Each row has the request of its API.
+    return requestBytes(handler?.api as never, request(topicId) as never, {
+      version: version ?? handler?.versions.max ?? -1,
+      correlationId: CORRELATION_ID,
+    })
+  })
+
+  const endMs = performance.now() + DURATION_MS
+  let count = 0
+  await Promise.all(
+    Array.from({ length: CLIENTS }, async () => {
+      while (performance.now() < endMs || count < requests.length) {
+        count += 1
+        await attack(cluster.bootstrapServers, requests, count)
+        await sleep(PAUSE_MS)
+      }
+    }),
+  )
+
+  expect(cluster.recentLogs(10).map(({ record }) => record)).toEqual([])
+  expect(cluster.state).toBe('running')
+  expect((await produce()).offset).toBe(1)
+  expect([...(await topics()).keys()].filter((name) => !name.startsWith('__')).sort()).toEqual([
+    SECRET,
+    TOPIC,
+  ])
+  expect(await client.admin.describeAcls()).toEqual([])
+  const metrics = () => cluster.brokers[0]?.metrics
+  await expect.poll(() => metrics()?.connectionCount).toBeLessThan(10)
+  process.stdout.write(`${count} damaged requests; heap of the broker: ${metrics()?.heapBytes} bytes\n`)
+})
+
+const LOGINS = { PLAIN: '\0admin\0guess', 'SCRAM-SHA-512': 'n,,n=admin,r=nonce' } as const
+
+/** The same seed sends the same bytes. */
+async function attack(bootstrap: string, requests: readonly Buffer[], seed: number): Promise<void> {
+  const random = createHash('sha256').update(String(seed)).digest()
+  const stage = (['none', 'PLAIN', 'SCRAM-SHA-512'] as const)[seed % 8] ?? 'OAUTHBEARER'
+  const client = await RawClient.connect(bootstrap)
+  try {
+    if (stage === 'none') await client.call(apiVersions, {}, 0)
+    else await client.call(saslHandshake, { mechanism: stage }, 1)
+    if (stage === 'OAUTHBEARER') {
+      const token = new UnsecuredJWT().setSubject('nobody').setExpirationTime('1h').encode()
+      const response = await client.call(
+        saslAuthenticate,
+        { authBytes: Buffer.from(`n,,\x01auth=Bearer ${token}\x01\x01`) },
+        1,
+      )
+      expect(response).toMatchObject({ errorCode: 0, authBytes: Buffer.alloc(0) })
+    } else if (stage !== 'none')
+      await client.call(saslAuthenticate, { authBytes: damage(Buffer.from(LOGINS[stage]), random, 0) }, 1)
+    client.writeFrame(
+      damage(requests[random.readUInt16BE(30) % requests.length] ?? random, random, KEPT_BYTES),
+    )
+    const response = await client.waitForFrame(CORRELATION_ID, RESPONSE_WAIT_MS).catch(() => null) // closed, or no response
+    if (stage === 'OAUTHBEARER') expect(String(response), `seed ${seed}`).not.toContain(SECRET)
+    else expect(response, `seed ${seed}`).toBeNull()
+  } catch (error) {
+    if (stage === 'OAUTHBEARER' || !(error instanceof ConnectionClosed)) throw error
+  } finally {
+    client.close()
+  }
+}
+
+/** Replaces up to three bytes, often with a boundary value. */
+function damage(original: Buffer, random: Buffer, keptBytes: number): Buffer {
+  const bytes = Buffer.from(original)
+  for (let index = 0; index <= random.readUInt8(29) % 3; index += 1) {
+    const position = keptBytes + (random.readUInt16BE(index * 4) % (bytes.length - keptBytes))
+    bytes[position] =
+      [0, 1, 0x7f, 0xff][random.readUInt8(index * 4 + 2) % 8] ?? random.readUInt8(index * 4 + 3)
+  }
+  return bytes
+}

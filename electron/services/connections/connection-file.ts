@@ -1,0 +1,73 @@
+/** The file with exported connections: JSON without secrets, or with secrets as JSON Web Encryption (RFC 7516). */
+import { z } from 'zod'
+import { ConnectionInput } from '#contract/connections'
+import { AppError } from '#contract/errors'
+import { MAX_PROFILES } from '../../store/profile-store.ts'
+
+export const PortableConnection = ConnectionInput.omit({ id: true })
+export type PortableConnection = z.infer<typeof PortableConnection>
+
+const PlainFile = z.object({ loupeConnections: z.array(PortableConnection).max(MAX_PROFILES) })
+const ConnectionFile = z.union([PlainFile, z.object({ encryptedLoupeConnections: z.string() })])
+
+const ALGORITHM = 'PBES2-HS512+A256KW'
+/** The recommendation of OWASP for PBKDF2 with SHA-512. */
+const ITERATIONS = 210_000
+
+export async function encodeConnections(
+  connections: readonly PortableConnection[],
+  passphrase: string,
+): Promise<string> {
+  if (passphrase === '') return JSON.stringify({ loupeConnections: connections.map(withoutSecrets) }, null, 2)
+  const { CompactEncrypt } = await import('jose')
+  const encrypted = await new CompactEncrypt(Buffer.from(JSON.stringify({ loupeConnections: connections })))
+    .setProtectedHeader({ alg: ALGORITHM, enc: 'A256GCM' })
+    .setKeyManagementParameters({ p2c: ITERATIONS })
+    .encrypt(Buffer.from(passphrase))
+  return JSON.stringify({ encryptedLoupeConnections: encrypted })
+}
+
+/** @throws AppError invalid-input for another file and for a wrong passphrase. */
+export async function decodeConnections(
+  text: string,
+  passphrase: string,
+): Promise<readonly PortableConnection[]> {
+  const file = parse(ConnectionFile, text)
+  if ('loupeConnections' in file) return file.loupeConnections
+  if (passphrase === '') throw new AppError('invalid-input', 'The file is encrypted. Enter its passphrase.')
+  const { compactDecrypt } = await import('jose')
+  const { plaintext } = await compactDecrypt(file.encryptedLoupeConnections, Buffer.from(passphrase), {
+    keyManagementAlgorithms: [ALGORITHM],
+    maxPBES2Count: ITERATIONS,
+  }).catch((error: unknown) => {
+    throw new AppError('invalid-input', 'The passphrase is wrong, or the file is damaged.', { cause: error })
+  })
+  return parse(PlainFile, Buffer.from(plaintext).toString()).loupeConnections
+}
+
+function parse<File>(schema: z.ZodType<File>, text: string): File {
+  try {
+    return schema.parse(JSON.parse(text))
+  } catch {
+    // The cause can quote a password.
+    throw new AppError(
+      'invalid-input',
+      'The file is not an export of Loupe. To use the settings of another client, paste them in “Add connection”.',
+    )
+  }
+}
+
+/** Also removes passwords that the user has typed into a URL. */
+export function withoutSecrets({
+  schemaRegistry,
+  security,
+  ...connection
+}: PortableConnection): PortableConnection {
+  const clean = (url: string) => url.replace(/^(\w+:\/\/[^:/]*):[^/]*@/, '$1@')
+  return {
+    ...connection,
+    schemaRegistry: schemaRegistry && clean(schemaRegistry),
+    security: { ...security, proxy: clean(security.proxy), tokenUrl: clean(security.tokenUrl) },
+    secrets: {},
+  }
+}

@@ -1,0 +1,90 @@
+/** Duplicates, exports and imports connections. The service writes the file, so that the page never receives secrets. */
+import fs from 'node:fs/promises'
+import path from 'node:path'
+import { isDeepStrictEqual } from 'node:util'
+import { describeError } from '#broker/base/logger'
+import type { AppServices } from '#contract'
+import type { ConnectionProfile, ConnectionSecrets, ImportedConnection } from '#contract/connections'
+import { AppError } from '#contract/errors'
+import type { ConnectionId } from '#contract/values'
+import { exportFilePath } from '../export-file.ts'
+import {
+  decodeConnections,
+  encodeConnections,
+  PortableConnection,
+  withoutSecrets,
+} from './connection-file.ts'
+
+export function connectionTransfer({
+  profiles,
+  secretsOf,
+  save,
+}: {
+  readonly profiles: () => readonly ConnectionProfile[]
+  readonly secretsOf: (id: ConnectionId) => ConnectionSecrets
+  readonly save: (connection: PortableConnection) => Promise<ConnectionProfile>
+}): Pick<AppServices['connections'], 'duplicate' | 'export' | 'import'> {
+  const remote = () => profiles().filter(({ kind }) => kind === 'remote')
+  const names = () => new Set(profiles().map(({ name }) => name))
+  const toPortable = (profile: ConnectionProfile) =>
+    PortableConnection.parse({ ...profile, secrets: secretsOf(profile.id) })
+  return {
+    duplicate: async ({ connectionId }) => {
+      const profile = remote().find(({ id }) => id === connectionId)
+      if (profile === undefined)
+        throw new AppError('not-found', `No remote connection has the id ${connectionId}.`)
+      return save({ ...toPortable(profile), name: freeName(profile.name, names()) })
+    },
+    export: async ({ folder, passphrase }) => {
+      const filePath = exportFilePath({
+        folder,
+        name: 'loupe-connections',
+        format: 'json',
+        nowMs: Date.now(),
+      })
+      const text = await encodeConnections(remote().map(toPortable), passphrase)
+      try {
+        await fs.mkdir(path.dirname(filePath), { recursive: true })
+        await fs.writeFile(filePath, text, { mode: 0o600 })
+      } catch (error) {
+        throw new AppError('invalid-input', `The file cannot be written: ${describeError(error)}`, {
+          cause: error,
+        })
+      }
+      return { filePath }
+    },
+    import: async ({ text, passphrase, isPreview }) => {
+      const connections = await decodeConnections(text, passphrase)
+      const saved = remote().map(toPortable)
+      const taken = names()
+      const results: ImportedConnection[] = []
+      for (const connection of connections) {
+        const { bootstrapServers } = connection
+        if (saved.some((other) => contains(other, connection))) {
+          results.push({ name: connection.name, bootstrapServers, outcome: 'skipped' })
+          continue
+        }
+        // Replacing a connection would send its saved password to the servers in the file.
+        const name = freeName(connection.name, taken)
+        taken.add(name)
+        if (!isPreview) await save({ ...connection, name })
+        results.push({ name, bootstrapServers, outcome: name === connection.name ? 'added' : 'renamed' })
+      }
+      return results
+    },
+  }
+}
+
+function contains(saved: PortableConnection, imported: PortableConnection): boolean {
+  return isDeepStrictEqual(saved, imported) || isDeepStrictEqual(withoutSecrets(saved), imported)
+}
+
+/** Leaves room for a number in a name of 80 characters. */
+const KEPT_NAME_CHARACTERS = 72
+
+function freeName(wanted: string, taken: ReadonlySet<string>): string {
+  let name = wanted
+  for (let number = 2; taken.has(name); number += 1)
+    name = `${wanted.slice(0, KEPT_NAME_CHARACTERS)} (${number})`
+  return name
+}

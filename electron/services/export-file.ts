@@ -1,0 +1,35 @@
+import { existsSync } from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { AppError } from '#contract/errors'
+
+/**
+ * Returns a path with the time in its name. An empty folder is the folder for downloads.
+ * @throws AppError invalid-input for a folder that is not absolute.
+ */
+export function exportFilePath({
+  folder,
+  name,
+  format,
+  nowMs,
+}: {
+  readonly folder: string
+  readonly name: string
+  readonly format: string
+  readonly nowMs: number
+}): string {
+  const target = folder.trim() === '' ? downloadsFolder() : folder.trim()
+  if (!path.isAbsolute(target)) {
+    throw new AppError(
+      'invalid-input',
+      `“${target}” is not an absolute path. Enter a path such as ${downloadsFolder()}.`,
+    )
+  }
+  const time = new Date(nowMs).toISOString().replace(/[-:]/g, '').replace('T', '-').slice(0, 15)
+  return path.join(target, `${name}-${time}.${format}`)
+}
+
+function downloadsFolder(): string {
+  const downloads = path.join(os.homedir(), 'Downloads')
+  return existsSync(downloads) ? downloads : os.homedir()
+}
