@@ -38,7 +38,8 @@ export class MovedGroups {
    */
   async refresh(signal: AbortSignal): Promise<void> {
     const call = { signal, timeoutMs: CHECK_TIMEOUT_MS }
-    const { admin } = this.#options.client()
+    const admin = this.#admin()
+    if (admin === null) return
     const listing = await admin.listGroups(call).catch(() => null) // no broker responds
     if (listing === null || listing.failed.length > 0) return
     const groupIds = listing.groups.slice(0, MAX_GROUPS).map(({ groupId }) => groupId)
@@ -48,6 +49,14 @@ export class MovedGroups {
     this.#coordinators = new Map(active.map(({ groupId, coordinatorId }) => [groupId, coordinatorId]))
   }
 
+  #admin(): KafkaClient['admin'] | null {
+    try {
+      return this.#options.client().admin
+    } catch {
+      return null // the local cluster is stopped, or the connection has failed; the watch reports this
+    }
+  }
+
   /** Waits for the new coordinators after an election. Never rejects. */
   async follow(changes: readonly ClusterChange[], signal: AbortSignal): Promise<void> {
     const lost = new Set(
@@ -55,14 +64,14 @@ export class MovedGroups {
         change.kind === 'leader' && change.topic === OFFSETS_TOPIC && change.to >= 0 ? [change.from] : [],
       ),
     )
-    const { client, clock, onMoved } = this.#options
+    const { clock, onMoved } = this.#options
     const limitMs = clock.monotonicMs() + LIMIT_MS
     const waiting = new Map([...this.#coordinators].filter(([, brokerId]) => lost.has(brokerId)))
     while (waiting.size > 0 && !signal.aborted && clock.monotonicMs() < limitMs) {
       const call = { signal, timeoutMs: CHECK_TIMEOUT_MS }
-      const groups = await client()
-        .admin.describeGroups([...waiting.keys()], call)
-        .catch(() => []) // asked again until the limit
+      const admin = this.#admin()
+      if (admin === null) return
+      const groups = await admin.describeGroups([...waiting.keys()], call).catch(() => []) // asked again until the limit
       for (const { groupId, error, coordinatorId: to } of groups) {
         const from = waiting.get(groupId)
         if (error !== null || from === undefined) continue
