@@ -27,6 +27,12 @@ function quotasWith(...entries: readonly QuotaEntry[]) {
 const CLIENT = { user: 'alice', clientId: 'etl' }
 
 describe('ClientQuotas', () => {
+  it('delays the connections above the rate of the broker', () => {
+    const { quotas } = quotasWith()
+    const delays = Array.from({ length: 22 }, () => quotas.connectionDelayMs(2))
+    expect(delays.slice(19)).toEqual([0, 500, 1_000])
+  })
+
   it('is not active without quotas', () => {
     const { quotas } = quotasWith()
     expect(quotas.isActive).toBe(false)

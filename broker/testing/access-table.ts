@@ -80,7 +80,7 @@ function onTransaction(
 }
 
 const records = encodeBatch({
-  records: [{ key: null, value: Buffer.from('x'), timestampMs: Date.now(), headers: [] }],
+  records: [{ key: null, value: Buffer.from('x'), timestampMs: 1_700_000_000_000, headers: [] }],
 })
 const configResource = { resourceType: 2, resourceName: TOPIC, configs: [], configurationKeys: null }
 
@@ -146,7 +146,18 @@ export const ROWS: readonly Row[] = [
     replicaId: -1,
     topics: [{ topic: TOPIC, partitions: [{ partition: 0, leaderEpoch: 0 }] }],
   })),
-  { ...onCluster(24, 'CLUSTER_ACTION', { transactions: [] }) },
+  // Apache Kafka does not respond to an empty list of transactions.
+  onCluster(24, 'CLUSTER_ACTION', {
+    transactions: [
+      {
+        transactionalId: TXN,
+        producerId: 1,
+        producerEpoch: 0,
+        verifyOnly: true,
+        topics: [{ name: TOPIC, partitions: [0] }],
+      },
+    ],
+  }),
   {
     ...onTransaction(24, 'WRITE', {}, [topic('WRITE')]),
     request: () => ({

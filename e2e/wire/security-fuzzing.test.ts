@@ -103,7 +103,7 @@ async function attack(bootstrap: string, requests: readonly Buffer[], seed: numb
     if (stage === 'none') await client.call(apiVersions, {}, 0)
     else await client.call(saslHandshake, { mechanism: stage }, 1)
     if (stage === 'OAUTHBEARER') {
-      const token = new UnsecuredJWT().setSubject('nobody').setExpirationTime('1h').encode()
+      const token = new UnsecuredJWT().setSubject('guest').setExpirationTime('1h').encode()
       const response = await client.call(
         saslAuthenticate,
         { authBytes: Buffer.from(`n,,\x01auth=Bearer ${token}\x01\x01`) },

@@ -71,7 +71,6 @@ export function MatrixGrid({ question: { names, resourceType }, rows, draft, onA
                       <button
                         type="button"
                         tabIndex={isTabStop(row, column) ? 0 : -1}
-                        aria-label={`${principal} on ${resourceName}: ${grantsText(grants)}`}
                         aria-pressed={
                           draft.principal === principal &&
                           draft.resourceType === resourceType &&
@@ -81,6 +80,7 @@ export function MatrixGrid({ question: { names, resourceType }, rows, draft, onA
                         onKeyDown={move}
                         onClick={() => onAsk({ ...draft, principal, resourceType, resourceName, operation })}
                       >
+                        <span className="visually-hidden">{`${principal} on ${resourceName}: ${grantsText(grants)}`}</span>
                         <Letters letters={letters} grants={grants} />
                       </button>
                     </td>
@@ -155,6 +155,7 @@ function Letters({
           className="acl-letter"
           data-kind={grants.some(({ isAllowed }) => isAllowed) ? undefined : 'denied'}
           title={grantsText(grants)}
+          aria-hidden="true"
         >
           •
         </span>
@@ -167,6 +168,7 @@ function Letters({
       style={{ gridColumn: letters.indexOf(grant.operation) + 1 }}
       data-kind={kindOf(grant)}
       title={grantReason(grant)}
+      aria-hidden="true"
     >
       {grant.operation[0]}
     </span>
