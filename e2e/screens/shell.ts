@@ -9,6 +9,7 @@ export const NAVIGATION = [
   'Consumer groups',
   'Brokers',
   'Schemas',
+  'SQL',
   'Local cluster',
   'Settings',
 ] as const

@@ -28,6 +28,8 @@ export interface Suggestions extends TextRange {
 export interface CodeEditorHandle {
   /** Moves the cursor to a character offset, and focuses the editor. */
   goTo(offset: number): void
+  /** Replaces the selection, and focuses the editor. The user can undo this. */
+  insert(text: string): void
 }
 
 export interface CodeEditorProps {
@@ -35,7 +37,7 @@ export interface CodeEditorProps {
   readonly value: string
   /** Undefined makes the editor read-only. */
   readonly onChange?: (value: string) => void
-  readonly language: 'json' | 'protobuf' | 'plaintext'
+  readonly language: 'json' | 'protobuf' | 'sql' | 'plaintext'
   /** The accessible name of the editor. */
   readonly label: string
   /** Height in px. Undefined fills the parent element. */
@@ -45,6 +47,11 @@ export interface CodeEditorProps {
   readonly hidesLineNumbers?: boolean
   /** Called when the user presses Ctrl+Enter or Cmd+Enter. */
   readonly onSubmit?: () => void
+  readonly onSelectionChange?: (selection: TextRange) => void
+  /** A bar beside the line numbers marks the lines of this range. */
+  readonly activeRange?: TextRange | undefined
+  /** Returns paragraphs of plain text about the word under the mouse pointer. */
+  readonly describe?: (word: string) => readonly string[]
   /** The editor underlines these problems and shows their messages on hover. */
   readonly problems?: readonly TextProblem[]
   /** Also shows the messages of the problems below their lines. */
@@ -55,6 +62,6 @@ export interface CodeEditorProps {
   readonly highlights?: readonly TextRange[]
   /** A JSON schema. The editor uses it to complete names and values, and shows descriptions on hover. */
   readonly textSchema?: string | undefined
-  /** Returns the completion for a line and the cursor position in this line. Called after `{` and Ctrl+Space. */
+  /** Returns the completion for a line and the cursor position in this line. Called after `{` and Ctrl+Space, and in SQL while the user types. */
   readonly suggest?: (line: string, caret: number) => Suggestions | null
 }

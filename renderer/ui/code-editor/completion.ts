@@ -2,24 +2,22 @@
 import type * as monaco from 'monaco-editor/editor/editor.api'
 import type { CodeEditorProps } from './code-editor-props.ts'
 
-type Suggest = NonNullable<CodeEditorProps['suggest']>
+type Assistance = Pick<CodeEditorProps, 'suggest' | 'describe'>
 
-const suggestions = new WeakMap<monaco.editor.ITextModel, Suggest>()
+const assistance = new WeakMap<monaco.editor.ITextModel, Assistance>()
 
-/** Sets the completion function for the text of an editor. */
-export function setSuggest(model: monaco.editor.ITextModel, suggest: Suggest | undefined): void {
-  if (suggest === undefined) suggestions.delete(model)
-  else suggestions.set(model, suggest)
+/** Sets the completion and the hover texts for the text of an editor. */
+export function setAssistance(model: monaco.editor.ITextModel, functions: Assistance): void {
+  assistance.set(model, functions)
 }
 
 /**
  * Registers the completion for all editors. Monaco supports one completion provider per language, but not per editor.
  */
 export function registerCompletion({ languages }: typeof monaco): void {
-  languages.registerCompletionItemProvider(['json', 'plaintext'], {
-    triggerCharacters: ['{'],
+  const provider: monaco.languages.CompletionItemProvider = {
     provideCompletionItems: (model, { lineNumber, column }) => {
-      const found = suggestions.get(model)?.(model.getLineContent(lineNumber), column - 1)
+      const found = assistance.get(model)?.suggest?.(model.getLineContent(lineNumber), column - 1)
       if (found === undefined || found === null) return { suggestions: [] }
       const range = {
         startLineNumber: lineNumber,
@@ -33,10 +31,20 @@ export function registerCompletion({ languages }: typeof monaco): void {
           kind: languages.CompletionItemKind.Value,
           insertText,
           filterText: label,
-          sortText: String(index).padStart(3, '0'),
+          sortText: String(index).padStart(6, '0'),
           range,
         })),
       }
+    },
+  }
+  languages.registerCompletionItemProvider(['json', 'plaintext'], { ...provider, triggerCharacters: ['{'] })
+  languages.registerCompletionItemProvider('sql', { ...provider, triggerCharacters: ['.'] })
+  languages.registerHoverProvider('sql', {
+    provideHover: (model, position) => {
+      const paragraphs =
+        assistance.get(model)?.describe?.(model.getWordAtPosition(position)?.word ?? '') ?? []
+      // Monaco expects Markdown.
+      return { contents: paragraphs.map((text) => ({ value: text.replace(/[!-/:-@[-`{-~]/g, '\\$&') })) }
     },
   })
 }

@@ -1,6 +1,6 @@
 import { useEffect, useImperativeHandle, useRef } from 'react'
 import type { CodeEditorProps, TextProblem, TextRange } from './code-editor-props.ts'
-import { setSuggest } from './completion.ts'
+import { setAssistance } from './completion.ts'
 import { type LineChanges, lineChanges } from './line-changes.ts'
 import { LineEndings } from './line-endings.ts'
 import { LineZones } from './line-zones.ts'
@@ -75,6 +75,14 @@ function MonacoEditor(props: CodeEditorProps) {
       latestProps.current.onChange?.(value)
     })
     created.addCommand(monaco.KeyMod.CtrlCmd | monaco.KeyCode.Enter, () => latestProps.current.onSubmit?.())
+    created.onDidChangeCursorSelection(({ selection }) => {
+      const model = created.getModel()
+      if (model === null) return
+      latestProps.current.onSelectionChange?.({
+        start: model.getOffsetAt(selection.getStartPosition()),
+        end: model.getOffsetAt(selection.getEndPosition()),
+      })
+    })
     created.addAction({
       id: 'loupe.fix',
       label: 'Correct the problem',
@@ -97,6 +105,11 @@ function MonacoEditor(props: CodeEditorProps) {
     }
   }, [])
   useImperativeHandle(props.ref, () => ({
+    insert: (text) => {
+      const range = editor.current?.getSelection()
+      if (range) editor.current?.executeEdits('loupe', [{ range, text, forceMoveMarkers: true }])
+      editor.current?.focus()
+    },
     goTo: (offset) => {
       const position = positionAt(latestProps.current.value, offset)
       editor.current?.setPosition(position)
@@ -147,6 +160,14 @@ function showMarks(editor: Editor, marks: Marks | null, props: CodeEditorProps):
       range: rangeOf(range),
       options: { inlineClassName: 'code-placeholder' },
     })),
+    ...(props.activeRange === undefined
+      ? []
+      : [
+          {
+            range: rangeOf(props.activeRange),
+            options: { isWholeLine: true, marginClassName: 'code-active' },
+          },
+        ]),
     ...added.map((line) => ({
       range: { startLineNumber: line, startColumn: 1, endLineNumber: line, endColumn: 1 },
       options: { isWholeLine: true, className: 'code-added', linesDecorationsClassName: 'code-added-mark' },
@@ -161,7 +182,7 @@ function showMarks(editor: Editor, marks: Marks | null, props: CodeEditorProps):
       hasFix: problem.onFix !== undefined,
     })),
   )
-  setSuggest(model, props.suggest)
+  setAssistance(model, props)
   setTextSchema(model.uri.toString(), props.textSchema)
 }
 
@@ -198,7 +219,7 @@ const STATIC_OPTIONS = {
   dropIntoEditor: { enabled: false },
   links: false,
   occurrencesHighlight: 'off',
-  quickSuggestions: false,
+
   wordBasedSuggestions: 'off',
   suggest: { showIcons: false, showStatusBar: false },
   scrollbar: { verticalScrollbarSize: 8, horizontalScrollbarSize: 8, useShadows: false },
@@ -212,6 +233,8 @@ function optionsOf(props: CodeEditorProps) {
     wordWrap: props.wrapsLines === true ? ('on' as const) : ('off' as const),
     lineNumbers: props.hidesLineNumbers === true ? ('off' as const) : ('on' as const),
     lineNumbersMinChars: 3,
+    quickSuggestions: props.language === 'sql',
+    acceptSuggestionOnEnter: props.language === 'sql' ? ('smart' as const) : ('on' as const),
     placeholder: props.placeholder ?? '',
   }
 }

@@ -1,5 +1,5 @@
 /**
- * Monaco with all editor features, JSON and Protobuf, but without the other languages. `code-editor.tsx` imports this
+ * Monaco with all editor features, JSON, Protobuf and SQL, but without the other languages. `code-editor.tsx` imports this
  * file lazily, so that the main bundle does not contain Monaco.
  */
 import * as monaco from 'monaco-editor/editor/editor.api'
@@ -15,6 +15,7 @@ import 'monaco-editor/features/codicon/register'
 // missing in all editors.
 import 'monaco-editor/languages/features/json/jsonMode'
 import 'monaco-editor/languages/definitions/protobuf/register'
+import 'monaco-editor/languages/definitions/sql/register'
 import { registerCompletion } from './completion.ts'
 import { defineLoupeTheme } from './theme.ts'
 

@@ -1,0 +1,120 @@
+/** SQL over the topics of the demo shop. */
+import fs from 'node:fs'
+import path from 'node:path'
+import type { Page } from '@playwright/test'
+import { expect, test } from '../fixtures.ts'
+import { expectAccessible } from '../screens/accessibility.ts'
+import { saveScreenshot } from '../screens/screenshot.ts'
+import { goTo, waitForLocalCluster } from '../screens/shell.ts'
+
+test.describe.configure({ mode: 'serial' })
+
+const JOIN = `SELECT c.city, count(*) AS orders, sum(o.totalCents) * 0.01 AS revenue
+FROM orders AS o
+JOIN customers AS c ON c._key = o.customer
+GROUP BY ALL
+ORDER BY revenue DESC;`
+
+const editorOf = (page: Page) => page.locator('.sql-page .view-lines').first()
+const gridOf = (page: Page) => page.getByRole('grid', { name: 'Result' })
+const click = (page: Page, name: string) => page.getByRole('button', { name, exact: true }).click()
+
+async function write(page: Page, text: string): Promise<void> {
+  await editorOf(page).click()
+  await page.keyboard.press('ControlOrMeta+a')
+  await page.keyboard.insertText(text)
+}
+
+async function run(page: Page, text: string): Promise<void> {
+  await write(page, text)
+  await page.keyboard.press('ControlOrMeta+Enter')
+}
+
+test('joins two topics, draws a chart, exports Parquet and reads it back', { tag: '@electron' }, async ({
+  loupe: { page, pageErrors },
+}) => {
+  await waitForLocalCluster(page)
+  await goTo(page, 'SQL')
+  await expect(page.getByRole('button', { name: /^Revenue per minute/ })).toBeVisible()
+  await saveScreenshot(page, 'sql-empty')
+  // The demo may still be writing its first records.
+  await expect(async () => {
+    await run(page, JOIN)
+    await expect(page.getByRole('button', { name: 'Stop', exact: true })).toBeHidden()
+    await expect(gridOf(page)).toContainText('Lisboa', { timeout: 3_000 })
+  }).toPass()
+  await page.getByRole('treeitem', { name: 'orders', exact: true }).click()
+  await expect(page.getByRole('treeitem', { name: 'totalCents int64' })).toBeVisible()
+  await page.getByRole('radio', { name: 'Both' }).click()
+  await expect(
+    page.getByRole('figure', { name: 'revenue by city' }).locator('.recharts-bar-rectangle').first(),
+  ).toBeVisible()
+  await saveScreenshot(page, 'sql-join')
+  const cells = await gridOf(page).getByRole('gridcell').allTextContents()
+
+  await click(page, 'Export')
+  await page.getByRole('menuitem', { name: 'Parquet…' }).click()
+  await page.getByRole('textbox', { name: 'File' }).press('Enter')
+  await expect(page.getByText(/rows written to .*result\.parquet/)).toBeVisible()
+  await run(page, "SELECT city AS town, orders, revenue FROM 'result.parquet';")
+  await expect(gridOf(page)).toContainText('town')
+  await expect(gridOf(page).getByRole('gridcell')).toHaveText(cells)
+  expect(pageErrors).toEqual([])
+})
+
+test('completes columns, marks errors, and stops a query', async ({ loupe: { page } }) => {
+  await run(page, 'FROM orders o SELECT o.custmer, ')
+  await expect(page.getByRole('alert').filter({ hasText: 'Did you mean customer?' })).toBeVisible()
+  await expect(page.locator('.squiggly-error')).toHaveCount(1)
+  await saveScreenshot(page, 'sql-error')
+  await expectAccessible(page)
+  await page.keyboard.type('o.tot')
+  await expect(page.locator('.suggest-widget .focused')).toContainText('totalCents')
+  await page.keyboard.press('Enter')
+  await expect(editorOf(page)).toContainText('o.totalCents')
+
+  await run(page, 'SELECT sum(a.range * b.range) FROM range(9999999) a, range(999999) b;')
+  await expect(page.getByText('Running the query…')).toBeVisible()
+  await click(page, 'Stop')
+  await expect(page.getByText('The query was stopped')).toBeVisible()
+})
+
+test('keeps a saved query, its parameter and a pinned result after a reload', async ({
+  loupe: { page, dataDirectory },
+}) => {
+  const text = 'SELECT 1;\nSELECT :id + 1 AS next;'
+  await write(page, text)
+  await page.getByRole('textbox', { name: 'Value of :id' }).fill('9007199254740992')
+  await page.keyboard.press('Enter')
+  await expect(gridOf(page)).toContainText('9007199254740993')
+  await click(page, 'Pin')
+  await click(page, 'Save')
+  await page.getByRole('textbox', { name: 'Name' }).fill('shop/Next id')
+  await page.keyboard.press('Enter')
+  await expect(page.getByRole('heading', { name: 'Next id' })).toBeVisible()
+  expect(fs.readFileSync(path.join(dataDirectory, 'sql/queries/shop/Next id.sql'), 'utf8')).toBe(text)
+
+  await page.reload()
+  await expect(gridOf(page)).toContainText('9007199254740993')
+  await expect(page.getByRole('textbox', { name: 'Value of :id' })).toHaveValue('9007199254740992')
+  await click(page, 'History')
+  await expect(page.getByRole('row', { name: /AS next.*Pinned/ })).toBeVisible()
+  await saveScreenshot(page, 'sql-history')
+  await page.getByRole('row', { name: /AS town/ }).dblclick()
+  await expect(gridOf(page)).toContainText('Lisboa')
+})
+
+test('runs the examples', async ({ loupe: { page, pageErrors } }) => {
+  for (const [name, column] of [
+    [/^Slowest/, 'group_id'],
+    [/^Customers without/, 'customer'],
+    [/^Revenue per/, 'minute'],
+  ] as const) {
+    await click(page, 'New query')
+    await page.getByRole('button', { name }).click()
+    await expect(gridOf(page)).toContainText(column)
+  }
+  await page.getByRole('radio', { name: /^Snapshot of/ }).press('Enter')
+  await expect(page.getByText(/from the snapshot of/)).toBeVisible()
+  expect(pageErrors).toEqual([])
+})

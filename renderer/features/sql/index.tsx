@@ -1,0 +1,43 @@
+import { useQuery } from '@tanstack/react-query'
+import { Terminal } from 'lucide-react'
+import { useClient } from '../../bridge/client-context.tsx'
+import type { Feature, PaletteTarget } from '../../navigation/feature.ts'
+import { linkTo } from '../../navigation/routes.ts'
+import { sqlQueries } from './queries.ts'
+import { newQuery, queryLink, queryRoute, sqlRoute, titleOf } from './query-tabs.ts'
+import { SqlPage } from './sql-page.tsx'
+
+/** SQL over topics. Each query is a tab of the app. */
+export const sqlFeature: Feature = {
+  pages: [sqlRoute, queryRoute].map((route) => ({
+    route,
+    component: SqlPage,
+    title: (params) => titleOf(params['name']),
+    icon: <Terminal />,
+  })),
+  navItem: {
+    label: 'SQL',
+    icon: <Terminal />,
+    order: 52,
+    target: (connectionId) => linkTo(sqlRoute, { connectionId }),
+  },
+  useCommands: ({ connectionId, openPage }) => [
+    {
+      id: 'sql.new',
+      title: 'New SQL query',
+      keywords: 'duckdb',
+      run: () => openPage(newQuery(connectionId)),
+    },
+  ],
+  usePaletteTargets,
+}
+
+function usePaletteTargets(connectionId: string): readonly PaletteTarget[] {
+  const { data = [] } = useQuery(sqlQueries.saved(useClient()))
+  return data.map(({ name }) => ({
+    id: `query:${name}`,
+    label: name,
+    kind: 'Query',
+    target: queryLink(connectionId, name),
+  }))
+}

@@ -1,0 +1,37 @@
+import { queryOptions } from '@tanstack/react-query'
+import type { AppClient } from '#contract'
+import type { SqlStatement } from '#contract/sql'
+import type { ConnectionId } from '#contract/values'
+
+const COLUMNS_LIFETIME_MS = 60_000
+const SCAN_INTERVAL_MS = 30_000
+
+export const sqlQueries = {
+  /** The data that a run, an export or a saved query changes. */
+  changing: ['sql', 'changing'] as const,
+  catalog: (client: AppClient) =>
+    queryOptions({ queryKey: ['sql', 'changing', 'catalog'], queryFn: () => client.sql.catalog({}) }),
+  saved: (client: AppClient) =>
+    queryOptions({ queryKey: ['sql', 'changing', 'saved'], queryFn: () => client.sql.saved({}) }),
+  history: (client: AppClient) =>
+    queryOptions({ queryKey: ['sql', 'changing', 'history'], queryFn: () => client.sql.history({}) }),
+  explain: (client: AppClient, statement: SqlStatement) =>
+    queryOptions({
+      queryKey: ['sql', 'changing', 'explain', statement],
+      queryFn: ({ signal }) => client.sql.explain(statement, { signal }),
+      retry: false,
+      refetchInterval: SCAN_INTERVAL_MS,
+    }),
+  functions: (client: AppClient) =>
+    queryOptions({
+      queryKey: ['sql', 'functions'],
+      queryFn: () => client.sql.functions({}),
+      staleTime: 'static',
+    }),
+  columns: (client: AppClient, connectionId: ConnectionId, topic: string) =>
+    queryOptions({
+      queryKey: ['sql', 'columns', connectionId, topic],
+      queryFn: ({ signal }) => client.sql.columns({ connectionId, topic }, { signal }),
+      staleTime: COLUMNS_LIFETIME_MS,
+    }),
+}

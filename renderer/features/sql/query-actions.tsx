@@ -1,0 +1,171 @@
+import { useHotkeys } from '@mantine/hooks'
+import { useQuery, useQueryClient } from '@tanstack/react-query'
+import { Ellipsis, History, Play, Plus, Save } from 'lucide-react'
+import { useState } from 'react'
+import { SavedQueryName } from '#contract/sql'
+import { useClient } from '../../bridge/client-context.tsx'
+import { useConnectionId } from '../../domain/connection-context.tsx'
+import { errorMessage } from '../../domain/describe-error.tsx'
+import { useOpenPage } from '../../navigation/navigation.tsx'
+import { closeOpenTab } from '../../navigation/tab-store.ts'
+import { Button, IconButton } from '../../ui/button.tsx'
+import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
+import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
+import { KeyHint } from '../../ui/key-hint.tsx'
+import { MenuButton } from '../../ui/menu.tsx'
+import { TextField } from '../../ui/text-field.tsx'
+import { HistoryDialog } from './history-dialog.tsx'
+import { sqlQueries } from './queries.ts'
+import { changeQueryState, newQuery, queryLink, readQueryState } from './query-tabs.ts'
+import { useSqlChange } from './use-sql-change.ts'
+
+export interface QueryActionsProps {
+  readonly path: string
+  readonly text: string
+  readonly savedName: string | undefined
+  readonly runLabel: string
+  readonly onRun: () => void
+  readonly onRunAll: () => void
+}
+
+export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll }: QueryActionsProps) {
+  const client = useClient()
+  const cache = useQueryClient()
+  const connectionId = useConnectionId()
+  const openPage = useOpenPage()
+  const saved = useQuery(sqlQueries.saved(client)).data ?? []
+  const [dialog, setDialog] = useState<'history' | 'save' | 'delete' | 'snapshots' | null>(null)
+  const [name, setName] = useState(savedName ?? '')
+  const change = useSqlChange((task: () => Promise<unknown>) => task().then(() => setDialog(null)))
+  const problem = change.error && errorMessage(change.error)
+  const close = () => {
+    setDialog(null)
+    change.reset()
+  }
+  const saveAs = async (target: string) => {
+    await client.sql.save({ name: target, text })
+    await cache.refetchQueries(sqlQueries.saved(client))
+    const state = readQueryState(path)
+    // Without a draft, the tab also shows changes that other tools make to the file.
+    if (target === savedName) return changeQueryState(path, state.draft === text ? { draft: null } : {})
+    if (savedName === undefined) closeOpenTab(path)
+    openPage(queryLink(connectionId, target, { ...state, draft: null }))
+  }
+  const save = () =>
+    savedName === undefined
+      ? setDialog('save')
+      : change.mutate(() => saveAs(savedName), { onError: () => setDialog('save') })
+  const remove = () => {
+    changeQueryState(path, { draft: text })
+    return client.sql.save({ name: savedName ?? '', text: null })
+  }
+  useHotkeys(
+    [
+      ['mod+S', save],
+      ['mod+Enter', onRun],
+    ],
+    [],
+    true,
+  )
+  const emptyReason = text.trim() === '' ? 'Write a query first.' : null
+  const newName = name.trim().replace(/\.sql$/, '')
+  const nameProblem = SavedQueryName.safeParse(newName).error?.issues[0]?.message ?? null
+  const isTaken = saved.some((one) => one.name.toLowerCase() === newName.toLowerCase())
+  const confirmation = {
+    isDanger: true,
+    confirmLabel: 'Delete',
+    isBusy: change.isPending,
+    problem,
+    onCancel: close,
+  }
+  return (
+    <>
+      <Button variant="quiet" icon={<Plus size={14} />} onClick={() => openPage(newQuery(connectionId))}>
+        New query
+      </Button>
+      <Button variant="quiet" icon={<Save size={14} />} disabledReason={emptyReason} onClick={save}>
+        Save
+      </Button>
+      <Button variant="quiet" icon={<History size={14} />} onClick={() => setDialog('history')}>
+        History
+      </Button>
+      <Button variant="primary" icon={<Play size={14} />} disabledReason={emptyReason} onClick={onRun}>
+        {runLabel} <KeyHint keys="mod+Enter" />
+      </Button>
+      <MenuButton
+        position="bottom-end"
+        entries={[
+          { id: 'all', label: 'Run all statements', disabledReason: emptyReason, onSelect: onRunAll },
+          { id: 'save', label: 'Save as…', disabledReason: emptyReason, onSelect: () => setDialog('save') },
+          'divider',
+          ...(savedName === undefined
+            ? []
+            : [
+                {
+                  id: 'delete',
+                  label: 'Delete the saved query…',
+                  isDanger: true,
+                  onSelect: () => setDialog('delete'),
+                },
+              ]),
+          {
+            id: 'snapshots',
+            label: 'Delete all snapshots…',
+            isDanger: true,
+            onSelect: () => setDialog('snapshots'),
+          },
+        ]}
+      >
+        <IconButton label="More actions" icon={<Ellipsis size={16} />} />
+      </MenuButton>
+      {dialog === 'history' && <HistoryDialog onClose={close} />}
+      {dialog === 'save' && (
+        <Dialog
+          isOpen
+          title="Save query"
+          onClose={close}
+          onSubmit={() => change.mutate(() => saveAs(newName))}
+          result={problem && <DialogProblem>{problem}</DialogProblem>}
+          footer={
+            <DialogFooter
+              confirmLabel={isTaken ? 'Replace' : 'Save'}
+              isDanger={isTaken}
+              isBusy={change.isPending}
+              disabledReason={nameProblem}
+              onCancel={close}
+            />
+          }
+        >
+          <TextField
+            autoFocus
+            label="Name"
+            placeholder="shop/Revenue per day"
+            value={name}
+            onChange={setName}
+            error={/(^|\/)$/.test(name) ? null : nameProblem}
+            help={isTaken ? 'A query with this name exists.' : 'A slash creates a folder.'}
+          />
+        </Dialog>
+      )}
+      {dialog === 'delete' && (
+        <ConfirmDialog
+          {...confirmation}
+          title="Delete the saved query"
+          onConfirm={() => change.mutate(remove)}
+        >
+          Loupe deletes {savedName}.sql. The text stays in this tab until you close it.
+        </ConfirmDialog>
+      )}
+      {dialog === 'snapshots' && (
+        <ConfirmDialog
+          {...confirmation}
+          title="Delete all snapshots"
+          onConfirm={() => change.mutate(() => client.sql.deleteSnapshots({}))}
+        >
+          Loupe deletes its copies of topics from this machine. The next query reads its topics from Kafka
+          again.
+        </ConfirmDialog>
+      )}
+    </>
+  )
+}

@@ -1,0 +1,62 @@
+/** The addresses of queries, and the state of their tabs. */
+import { z } from 'zod'
+import { SqlScope } from '#contract/sql'
+import { readPageState, usePageState, writePageState } from '../../navigation/page-state.ts'
+import { linkTo, type PageRoute, type Target } from '../../navigation/routes.ts'
+import { tabStore } from '../../navigation/tab-store.ts'
+
+export const sqlRoute: PageRoute = { name: 'sql', path: '/c/$connectionId/sql' }
+/** The name is the name of a saved query, or `~2` for a query that is not saved. */
+export const queryRoute: PageRoute = { name: 'sqlQuery', path: '/c/$connectionId/sql/$name' }
+
+const QueryState = z.object({
+  /** Null shows the saved text. */
+  draft: z.string().nullable(),
+  parameters: z.record(z.string(), z.string()),
+  /** Null until the user selects a scope. */
+  scope: SqlScope.nullable(),
+  /** One result for each statement of the last run. */
+  runIds: z.array(z.string()),
+})
+export type QueryState = z.infer<typeof QueryState>
+
+const INITIAL: QueryState = { draft: null, parameters: {}, scope: null, runIds: [] }
+const parse = (stored: unknown) => QueryState.safeParse(stored).data ?? null
+
+/** The state for the tab that opens next. Only the router knows the path of this tab. */
+let opening: { readonly name: string; readonly state: Partial<QueryState> } | null = null
+
+export function useQueryState(): QueryState {
+  return usePageState('query', INITIAL, parse)[0]
+}
+
+export function readQueryState(path: string): QueryState {
+  return readPageState(path, 'query', { initial: INITIAL, parse })
+}
+
+export function changeQueryState(path: string, change: Partial<QueryState>): void {
+  writePageState(path, 'query', { value: { ...readQueryState(path), ...change }, isStored: true })
+}
+
+/** Returns a link to a query. With `state`, the link must be opened immediately. */
+export function queryLink(connectionId: string, name: string, state?: Partial<QueryState>): Target {
+  if (state !== undefined) opening = { name, state }
+  return linkTo(queryRoute, { connectionId, name })
+}
+
+export function applyOpeningState(path: string, name: string | undefined): void {
+  if (opening === null || opening.name !== name) return
+  changeQueryState(path, opening.state)
+  opening = null
+}
+
+export function newQuery(connectionId: string, state: Partial<QueryState> = {}): Target {
+  const names = new Set(tabStore.get().tabs.map(({ params }) => params['name']))
+  let number = 1
+  while (names.has(`~${number}`)) number += 1
+  return queryLink(connectionId, `~${number}`, { ...INITIAL, ...state })
+}
+
+export function titleOf(name: string | undefined): string {
+  return name?.replace(/^~/, 'Query ').replace(/.*\//, '') ?? 'SQL'
+}

@@ -1,0 +1,116 @@
+import { useQuery } from '@tanstack/react-query'
+import { useEffect, useRef, useState } from 'react'
+import type { SqlExportFormat } from '#contract/sql'
+import { useClient } from '../../bridge/client-context.tsx'
+import { useConnectionId } from '../../domain/connection-context.tsx'
+import { errorMessage } from '../../domain/describe-error.tsx'
+import { useGuardedAction } from '../../domain/guarded-action.tsx'
+import { topicQueries } from '../../domain/queries.ts'
+import { plural } from '../../lib/format-number.ts'
+import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
+import { SuggestField } from '../../ui/suggest-field.tsx'
+import { TextField } from '../../ui/text-field.tsx'
+import { sqlQueries } from './queries.ts'
+import { useSqlChange } from './use-sql-change.ts'
+
+export const FORMAT_NAMES = { csv: 'CSV', json: 'JSON', ndjson: 'NDJSON', parquet: 'Parquet' } as const
+
+interface ResultDialogProps {
+  readonly runId: string
+  readonly rowCount: number
+  readonly onClose: () => void
+  readonly onDone: (message: string) => void
+}
+
+export function ExportDialog({
+  runId,
+  rowCount,
+  format,
+  onClose,
+  onDone,
+}: ResultDialogProps & { readonly format: SqlExportFormat }) {
+  const client = useClient()
+  const folder = useQuery(sqlQueries.catalog(client)).data?.filesFolder
+  const [file, setFile] = useState(`result.${format}`)
+  const running = useRef<AbortController>(null)
+  useEffect(() => () => running.current?.abort(), [])
+  const { mutate, isPending, error } = useSqlChange(async () => {
+    running.current = new AbortController()
+    const { filePath } = await client.sql.export({ runId, format, file: file.trim() }, running.current)
+    onDone(`${plural(rowCount, 'row')} written to ${filePath}`)
+  })
+  return (
+    <Dialog
+      isOpen
+      title={`Export ${plural(rowCount, 'row')} as ${FORMAT_NAMES[format]}`}
+      onClose={onClose}
+      onSubmit={() => mutate()}
+      result={error && <DialogProblem>{errorMessage(error)}</DialogProblem>}
+      footer={
+        <DialogFooter
+          confirmLabel="Export"
+          isBusy={isPending}
+          disabledReason={file.trim() === '' ? 'Enter a file name.' : null}
+          onCancel={onClose}
+        />
+      }
+    >
+      <TextField
+        autoFocus
+        isData
+        label="File"
+        value={file}
+        onChange={setFile}
+        help={`The file is written to ${folder}, where queries can read it. Enter an absolute path for another folder.`}
+      />
+    </Dialog>
+  )
+}
+
+export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialogProps) {
+  const client = useClient()
+  const connectionId = useConnectionId()
+  const { confirm } = useGuardedAction()
+  const topics = (useQuery(topicQueries.list(client, connectionId)).data ?? [])
+    .filter(({ isInternal }) => !isInternal)
+    .map(({ name }) => name)
+  const [topic, setTopic] = useState('')
+  const records = plural(rowCount, 'record')
+  const { mutate, isPending, error } = useSqlChange(async () => {
+    const answer = await confirm({
+      title: 'Produce records',
+      description: `Loupe writes ${records} to ${topic}.`,
+      confirmLabel: 'Produce',
+      objectName: topic,
+    })
+    if (answer === null) return
+    await client.sql.produce({ runId, connectionId, topic, ...answer })
+    onDone(`Started a job that produces ${records} to ${topic}. The page Activity shows its result.`)
+  })
+  return (
+    <Dialog
+      isOpen
+      title={`Produce ${records}`}
+      onClose={onClose}
+      onSubmit={() => mutate()}
+      result={error && <DialogProblem>{errorMessage(error)}</DialogProblem>}
+      footer={
+        <DialogFooter
+          confirmLabel="Produce"
+          isBusy={isPending}
+          disabledReason={topics.includes(topic) ? null : 'Select an existing topic.'}
+          onCancel={onClose}
+        />
+      }
+    >
+      <SuggestField
+        autoFocus
+        label="Topic"
+        value={topic}
+        onChange={setTopic}
+        suggestions={topics}
+        help="Each row becomes a JSON value. A column named _key becomes the key."
+      />
+    </Dialog>
+  )
+}

@@ -1,0 +1,98 @@
+import { memo } from 'react'
+import {
+  Bar,
+  CartesianGrid,
+  ComposedChart,
+  Legend,
+  Line,
+  ResponsiveContainer,
+  Tooltip,
+  XAxis,
+  YAxis,
+} from 'recharts'
+import { timeTicks } from '../../ui/charts/axis.ts'
+import type { ChartModel } from './chart-model.ts'
+
+const AXIS = {
+  axisLine: false,
+  tickLine: false,
+  tick: { fill: 'var(--text-secondary)', fontSize: 11 },
+} as const
+const TOOLTIP = {
+  background: 'var(--surface-float)',
+  border: '1px solid var(--line-strong)',
+  borderRadius: 'var(--radius)',
+}
+const MAX_POINTS_WITH_DOTS = 30
+const compact = new Intl.NumberFormat('en', { notation: 'compact', maximumSignificantDigits: 3 })
+
+/** Lines over time, or bars. Unlike the charts for rates, it supports categories, fractions and negative values. */
+export const ResultPlot = memo(function ResultPlot({
+  model,
+  label,
+}: {
+  readonly model: ChartModel
+  readonly label: string
+}) {
+  const { points, series, isTime } = model
+  const range = { fromMs: points[0]?.atMs ?? 0, toMs: points.at(-1)?.atMs ?? 0 }
+  const { ticksMs, format } = timeTicks(range, 'utc')
+  return (
+    <ResponsiveContainer>
+      <ComposedChart data={[...points]} aria-label={label} margin={{ top: 8, right: 0, bottom: 0, left: 16 }}>
+        <CartesianGrid vertical={false} stroke="var(--line)" />
+        {isTime ? (
+          <XAxis
+            {...AXIS}
+            dataKey="atMs"
+            type="number"
+            domain={[range.fromMs, range.toMs]}
+            ticks={[...ticksMs]}
+            tickFormatter={format}
+          />
+        ) : (
+          <XAxis {...AXIS} dataKey="label" />
+        )}
+        <YAxis
+          {...AXIS}
+          orientation="right"
+          width={52}
+          tickFormatter={(value: number) => compact.format(value)}
+        />
+        <Tooltip
+          isAnimationActive={false}
+          contentStyle={TOOLTIP}
+          itemStyle={{ color: 'var(--text)', padding: 0 }}
+          cursor={{ stroke: 'var(--line-control)' }}
+          labelFormatter={(value) => (isTime ? points.find(({ atMs }) => atMs === value)?.label : value)}
+        />
+        {series.length > 1 && (
+          <Legend
+            verticalAlign="top"
+            align="left"
+            iconType="square"
+            iconSize={8}
+            wrapperStyle={{ paddingBottom: 8 }}
+            formatter={(name: string) => <span className="secondary">{name}</span>}
+          />
+        )}
+        {series.map((name, index) => {
+          const color = series.length === 1 ? 'var(--accent)' : `var(--cat-${index})`
+          const shared = { name, dataKey: `values.${index}`, fill: color, isAnimationActive: false }
+          return isTime ? (
+            <Line
+              key={name}
+              {...shared}
+              connectNulls
+              stroke={color}
+              strokeWidth={1.5}
+              dot={points.length <= MAX_POINTS_WITH_DOTS && { r: 1.5 }}
+            />
+          ) : (
+            <Bar key={name} {...shared} maxBarSize={48} />
+          )
+        })}
+      </ComposedChart>
+    </ResponsiveContainer>
+  )
+})

@@ -1,0 +1,195 @@
+import { useInfiniteQuery, useQuery } from '@tanstack/react-query'
+import { Download, Pin, PinOff } from 'lucide-react'
+import { memo, useMemo, useState } from 'react'
+import { SqlExportFormat, type SqlResult, type SqlRun } from '#contract/sql'
+import { rowJson } from '#contract/sql-text'
+import { useClient } from '../../bridge/client-context.tsx'
+import { errorMessage } from '../../domain/describe-error.tsx'
+import { useGuardedAction } from '../../domain/guarded-action.tsx'
+import { useSettings } from '../../domain/settings-context.tsx'
+import { formatBytes } from '../../lib/format-bytes.ts'
+import { formatDuration } from '../../lib/format-duration.ts'
+import { formatInteger, plural } from '../../lib/format-number.ts'
+import { formatDateTime } from '../../lib/format-time.ts'
+import { asText } from '../../lib/local-store.ts'
+import { usePageState } from '../../navigation/page-state.ts'
+import { Badge } from '../../ui/badge.tsx'
+import { Button } from '../../ui/button.tsx'
+import { CodeEditor } from '../../ui/code-editor/code-editor.tsx'
+import { ErrorState } from '../../ui/empty-state.tsx'
+import { MenuButton } from '../../ui/menu.tsx'
+import { Segmented } from '../../ui/segmented.tsx'
+import { StatusScope } from '../../ui/slots.tsx'
+import { Examples } from './examples.tsx'
+import { sqlQueries } from './queries.ts'
+import { ResultChart } from './result-chart.tsx'
+import { ExportDialog, FORMAT_NAMES, ProduceDialog } from './result-dialogs.tsx'
+import { ResultGrid } from './result-grid.tsx'
+import { snapshotTime } from './scan-text.ts'
+import { useSqlChange } from './use-sql-change.ts'
+
+const VIEWS = ['Grid', 'Chart', 'Both', 'JSON'].map((label) => ({ value: label, label }))
+/** Limits the memory of the page. An export has all rows. */
+const MAX_PAGES = 20
+const ROWS_LIFETIME_MS = 30_000
+
+interface ResultsProps {
+  readonly runIds: readonly string[]
+  /** True if a later run is running or has failed. */
+  readonly isOutdated: boolean
+  readonly onQuery: (text: string) => void
+}
+
+export const Results = memo(function Results({ runIds, isOutdated, onQuery }: ResultsProps) {
+  const history = useQuery(sqlQueries.history(useClient()))
+  const [chosenId, setChosenId] = usePageState('result', '', asText)
+  const runId = runIds.includes(chosenId) ? chosenId : runIds.at(-1)
+  const run = history.data?.find(({ id }) => id === runId)
+  if (!run?.result) return history.isPending ? null : <Examples onQuery={onQuery} />
+  return (
+    <div className="sql-results sql-column" data-outdated={isOutdated}>
+      {runIds.length > 1 && (
+        <div className="sql-bar">
+          <Segmented
+            label="Statement"
+            value={run.id}
+            onChange={setChosenId}
+            options={runIds.map((value, index) => ({ value, label: `Result ${index + 1}` }))}
+          />
+        </div>
+      )}
+      <Result key={run.id} run={run} result={run.result} isOutdated={isOutdated} />
+    </div>
+  )
+})
+
+function Result({
+  run,
+  result,
+  isOutdated,
+}: {
+  readonly run: SqlRun
+  readonly result: SqlResult
+  readonly isOutdated: boolean
+}) {
+  const client = useClient()
+  const { settings } = useSettings()
+  const { readOnlyReason } = useGuardedAction()
+  const { columns, rowCount, snapshotAtMs } = result
+  const [view, setView] = usePageState('view', 'Grid', asText)
+  const [dialog, setDialog] = useState<SqlExportFormat | 'produce' | null>(null)
+  const [message, setMessage] = useState('')
+  const pin = useSqlChange(() => client.sql.pin({ runId: run.id, isPinned: !run.isPinned }))
+  const pages = useInfiniteQuery({
+    queryKey: ['sql', 'rows', run.id],
+    queryFn: ({ pageParam, signal }) => client.sql.rows({ runId: run.id, offset: pageParam }, { signal }),
+    initialPageParam: 0,
+    getNextPageParam: (last, all, offset) =>
+      offset + last.length < rowCount && all.length < MAX_PAGES ? offset + last.length : null,
+    staleTime: 'static',
+    gcTime: ROWS_LIFETIME_MS,
+  })
+  const rows = useMemo(() => pages.data?.pages.flat() ?? [], [pages.data])
+  const json = useMemo(
+    () => (view === 'JSON' ? `[\n${rows.map((row) => `  ${rowJson(columns, row)}`).join(',\n')}\n]` : ''),
+    [view, rows, columns],
+  )
+  const source =
+    snapshotAtMs === null
+      ? ''
+      : ` from the snapshot of ${snapshotTime(snapshotAtMs, run.startedAtMs, settings.timeZone)},`
+  const dialogProps = {
+    runId: run.id,
+    rowCount,
+    onClose: () => setDialog(null),
+    onDone: (text: string) => {
+      setMessage(text)
+      setDialog(null)
+    },
+  }
+  return (
+    <>
+      <div className="sql-bar">
+        <Segmented label="View" value={view} options={VIEWS} onChange={setView} />
+        <span className="secondary truncate" role="status">
+          {isOutdated && 'Previous result: '}
+          {plural(rowCount, 'row')}
+          {source} in {formatDuration(run.elapsedMs)}
+        </span>
+        {result.isTruncated && <Badge tone="notice">Cut at the row limit</Badge>}
+        <span className="sql-grow" />
+        <Button
+          variant="quiet"
+          icon={run.isPinned ? <PinOff size={14} /> : <Pin size={14} />}
+          onClick={() => pin.mutate()}
+        >
+          {run.isPinned ? 'Unpin' : 'Pin'}
+        </Button>
+        <MenuButton
+          position="bottom-end"
+          entries={[
+            ...SqlExportFormat.options.map((id) => ({
+              id,
+              label: `${FORMAT_NAMES[id]}…`,
+              onSelect: () => setDialog(id),
+            })),
+            'divider',
+            {
+              id: 'produce',
+              label: 'Produce to a topic…',
+              disabledReason: readOnlyReason,
+              onSelect: () => setDialog('produce'),
+            },
+          ]}
+        >
+          <Button variant="quiet" icon={<Download size={14} />}>
+            Export
+          </Button>
+        </MenuButton>
+      </div>
+      {result.notes.length > 0 && (
+        <ul className="sql-notes" aria-label="Notes" tabIndex={0}>
+          {[...new Set(result.notes)].map((note) => (
+            <li key={note}>{note}</li>
+          ))}
+        </ul>
+      )}
+      {(pin.error !== null || message !== '') && (
+        <p className="sql-bar" role="status">
+          {pin.error === null ? message : errorMessage(pin.error)}
+        </p>
+      )}
+      {pages.error === null ? (
+        <div className="sql-views" data-view={view}>
+          {(view === 'Grid' || view === 'Both') && (
+            <ResultGrid columns={columns} rows={rows} isLoading={pages.isPending} />
+          )}
+          {(view === 'Chart' || view === 'Both') && <ResultChart columns={columns} rows={rows} />}
+          {view === 'JSON' && <CodeEditor label="Result as JSON" language="json" value={json} />}
+        </div>
+      ) : (
+        <ErrorState title="The rows are not available" message={errorMessage(pages.error)} />
+      )}
+      {pages.isSuccess && rows.length < rowCount && (
+        <div className="sql-bar sql-more secondary">
+          Shows the first {formatInteger(rows.length)} of {plural(rowCount, 'row')}. An export has all of
+          them.
+          {pages.hasNextPage && (
+            <Button isSmall isBusy={pages.isFetching} onClick={() => void pages.fetchNextPage()}>
+              Show more
+            </Button>
+          )}
+        </div>
+      )}
+      <StatusScope>
+        Ran at {formatDateTime(run.startedAtMs, settings.timeZone).slice(0, 19)} and read{' '}
+        {plural(result.readRecords, 'record')}, {formatBytes(result.readBytes)}. Times in results are UTC.
+      </StatusScope>
+      {dialog === 'produce' ? (
+        <ProduceDialog {...dialogProps} />
+      ) : (
+        dialog !== null && <ExportDialog {...dialogProps} format={dialog} />
+      )}
+    </>
+  )
+}

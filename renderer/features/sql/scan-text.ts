@@ -1,0 +1,72 @@
+/** The texts of the scan strip. */
+import { NEWEST_RECORDS, type SqlScope, type TopicScan } from '#contract/sql'
+import { formatBytes } from '../../lib/format-bytes.ts'
+import { formatDuration } from '../../lib/format-duration.ts'
+import { formatInteger, plural } from '../../lib/format-number.ts'
+import { formatDate, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
+
+/** Above these limits, the first run asks for a scope. */
+const LARGE_RECORDS = 200_000
+const LARGE_BYTES = 128 * 1024 * 1024
+
+type Scans = readonly TopicScan[]
+
+function sum(scans: Scans, value: (scan: TopicScan) => number | null | undefined): number {
+  return scans.reduce((total, scan) => total + (value(scan) ?? 0), 0)
+}
+
+export function isLarge(scans: Scans): boolean {
+  return (
+    sum(scans, (scan) => scan.recordCount) > LARGE_RECORDS ||
+    sum(scans, (scan) => scan.sizeBytes) > LARGE_BYTES
+  )
+}
+
+export function scanText(scans: Scans): { readonly title: string; readonly detail: string } {
+  const sizeBytes = sum(scans, (scan) => scan.sizeBytes)
+  const skipped = sum(scans, (scan) => scan.skippedCount)
+  return {
+    title: `${plural(
+      sum(scans, (scan) => scan.recordCount),
+      'record',
+    )} to read${sizeBytes > 0 ? `, ${formatBytes(sizeBytes)}` : ''}`,
+    detail: `${plural(
+      sum(scans, (scan) => scan.partitionCount),
+      'partition',
+    )} of ${scans.map(({ topic }) => topic).join(', ')}${skipped > 0 ? `; skips ${plural(skipped, 'record')}` : ''}`,
+  }
+}
+
+/** Includes the date if it is not today. */
+export function snapshotTime(atMs: number, nowMs: number, zone: TimeZone): string {
+  const date = formatDate(atMs, zone)
+  return `${date === formatDate(nowMs, zone) ? '' : `${date} `}${formatTimeOfDay(atMs, zone).slice(0, 5)}`
+}
+
+export function scopeChoices(
+  scans: Scans,
+  nowMs: number,
+  zone: TimeZone,
+): { readonly scope: SqlScope; readonly title: string; readonly detail: string }[] {
+  const times = scans.flatMap(({ snapshot }) => snapshot?.takenAtMs ?? [])
+  const durationMs = sum(scans, (scan) => scan.durationMs)
+  const duration =
+    durationMs >= 1_000 ? `about ${formatDuration(Math.round(durationMs / 1_000) * 1_000)}, ` : ''
+  const lacks = `lacks ${plural(
+    sum(scans, (scan) => scan.snapshot?.newerCount),
+    'record',
+  )}`
+  return [
+    ...(times.length === 0
+      ? []
+      : [
+          {
+            scope: 'snapshot',
+            title: `Snapshot of ${snapshotTime(Math.min(...times), nowMs, zone)}`,
+            detail: lacks,
+          } as const,
+        ]),
+    { scope: 'newest', title: `Newest ${formatInteger(NEWEST_RECORDS)}`, detail: 'of each topic' },
+    { scope: 'all', title: 'Everything', detail: `${duration}exact` },
+  ]
+}

@@ -1,0 +1,81 @@
+import { useQuery } from '@tanstack/react-query'
+import { memo } from 'react'
+import { useClient } from '../../bridge/client-context.tsx'
+import { useConnectionId } from '../../domain/connection-context.tsx'
+import { asStringList, asText } from '../../lib/local-store.ts'
+import { useOpenPage } from '../../navigation/navigation.tsx'
+import { usePageState } from '../../navigation/page-state.ts'
+import { EmptyState } from '../../ui/empty-state.tsx'
+import { FilterBox } from '../../ui/filter-box.tsx'
+import { TabPanel, Tabs } from '../../ui/tabs.tsx'
+import { NameTree, type TreeRow } from './name-tree.tsx'
+import { sqlQueries } from './queries.ts'
+import { queryLink } from './query-tabs.ts'
+import { type TableActions, TablesTree } from './tables-tree.tsx'
+
+/** Tables and saved queries. It does not render while the user types, because a cluster can have many topics. */
+export const SidePanel = memo(function SidePanel(actions: TableActions) {
+  const [tab, setTab] = usePageState('side', 'tables', asText)
+  const [text, setText] = usePageState('sideFilter', '', asText)
+  const names = useQuery(sqlQueries.saved(useClient())).data?.map(({ name }) => name) ?? []
+  const filter = text.trim().toLowerCase()
+  const label = tab === 'tables' ? 'Find a table or column' : 'Find a query'
+  return (
+    <div className="sql-side sql-column">
+      <div className="sql-bar">
+        <Tabs
+          id="sql-side"
+          label="Tables and queries"
+          value={tab}
+          onChange={setTab}
+          options={[
+            { value: 'tables', label: 'Tables' },
+            { value: 'saved', label: 'Saved', count: names.length },
+          ]}
+        />
+      </div>
+      <div className="sql-filter">
+        <FilterBox label={label} placeholder={label} width="100%" value={text} onChange={setText} />
+      </div>
+      <TabPanel id="sql-side" value={tab}>
+        {tab === 'tables' ? (
+          <TablesTree filter={filter} {...actions} />
+        ) : (
+          <SavedTree names={names.filter((name) => name.toLowerCase().includes(filter))} />
+        )}
+      </TabPanel>
+    </div>
+  )
+})
+
+function SavedTree({ names }: { readonly names: readonly string[] }) {
+  const connectionId = useConnectionId()
+  const openPage = useOpenPage()
+  const [closed, setClosed] = usePageState<readonly string[]>('closedFolders', [], asStringList)
+  if (names.length === 0)
+    return <EmptyState title="No queries">Save a query to keep it as a .sql file.</EmptyState>
+  const rows = new Map<string, TreeRow>()
+  for (const name of names) {
+    const parts = name.split('/')
+    const actions = () => [
+      { id: 'open', label: 'Open', onSelect: () => openPage(queryLink(connectionId, name)) },
+    ]
+    for (const [depth, label] of parts.entries()) {
+      const id = depth === parts.length - 1 ? name : `${parts.slice(0, depth + 1).join('/')}/`
+      rows.set(id, {
+        id,
+        depth,
+        label,
+        ...(id === name ? { kind: 'link', actions } : { isOpen: !closed.includes(id) }),
+      })
+      if (closed.includes(id)) break
+    }
+  }
+  return (
+    <NameTree
+      label="Saved queries"
+      rows={[...rows.values()]}
+      onToggle={(id) => setClosed(closed.includes(id) ? closed.filter((one) => one !== id) : [...closed, id])}
+    />
+  )
+}

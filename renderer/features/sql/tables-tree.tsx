@@ -1,0 +1,166 @@
+import { useQueries, useQuery } from '@tanstack/react-query'
+import type { SqlColumn } from '#contract/sql'
+import { quoteText } from '#contract/sql-text'
+import { useClient } from '../../bridge/client-context.tsx'
+import { useConnections } from '../../domain/connection-context.tsx'
+import { errorMessage } from '../../domain/describe-error.tsx'
+import { topicQueries } from '../../domain/queries.ts'
+import { copyText } from '../../lib/clipboard.ts'
+import { asStringList } from '../../lib/local-store.ts'
+import { usePageState } from '../../navigation/page-state.ts'
+import { shortType, sqlName } from './completion.ts'
+import { NameTree, type TreeRow } from './name-tree.tsx'
+import { sqlQueries } from './queries.ts'
+
+export interface TableActions {
+  readonly onInsert: (name: string) => void
+  readonly onQuery: (text: string) => void
+}
+
+interface Table extends Pick<TreeRow, 'id' | 'depth' | 'label' | 'hint'> {
+  readonly name: string
+  readonly columns: readonly SqlColumn[] | undefined
+  readonly error?: unknown
+}
+
+/** Connections, topics, columns and files. The columns of a topic load when its row opens. */
+export function TablesTree({ filter, onInsert, onQuery }: TableActions & { readonly filter: string }) {
+  const client = useClient()
+  const { profiles, currentId } = useConnections()
+  const [openIds, setOpenIds] = usePageState<readonly string[]>('openTables', [currentId], asStringList)
+  const isOpen = (id: string) => openIds.includes(id)
+  const matches = (name: string) => name.toLowerCase().includes(filter)
+  const catalog = useQuery(sqlQueries.catalog(client)).data
+  const connections = profiles.toSorted((a, b) => Number(b.id === currentId) - Number(a.id === currentId))
+  const lists = useQueries({
+    queries: connections.map(({ id }) => ({ ...topicQueries.list(client, id), enabled: isOpen(id) })),
+  })
+  const opened = connections.flatMap(({ id }) =>
+    openIds
+      .filter((one) => isOpen(id) && one.startsWith(`${id}/`))
+      .map((one) => ({ id, topic: one.slice(id.length + 1) })),
+  )
+  const loaded = useQueries({ queries: opened.map(({ id, topic }) => sqlQueries.columns(client, id, topic)) })
+
+  const insert = (name: string) => ({
+    id: 'insert',
+    label: 'Insert the name',
+    onSelect: () => onInsert(name),
+  })
+  const actionsOf = (name: string) => () => [
+    insert(name),
+    { id: 'rows', label: 'Show 100 rows', onSelect: () => onQuery(`SELECT * FROM ${name} LIMIT 100;`) },
+    { id: 'summary', label: 'Summarize the columns', onSelect: () => onQuery(`SUMMARIZE ${name};`) },
+  ]
+  const tableRows = ({ name, columns, error, ...table }: Table): TreeRow[] => {
+    const isMatch = matches(table.label)
+    const shown = (columns ?? []).filter((column) => isMatch || matches(column.name))
+    if (!isMatch && shown.length === 0) return []
+    const row: TreeRow = {
+      ...table,
+      kind: 'name',
+      isOpen: isOpen(table.id) || !isMatch,
+      actions: actionsOf(name),
+    }
+    if (!row.isOpen) return [row]
+    if (columns === undefined) return [row, waitingRow(row, error)]
+    return [
+      row,
+      ...shown.map(
+        (column): TreeRow => ({
+          id: `${row.id} ${column.name}`,
+          depth: row.depth + 1,
+          kind: 'name',
+          label: column.name,
+          detail: shortType(column.type),
+          hint: `${column.name} ${column.type}`,
+          actions: () => [insert(sqlName(column.name))],
+        }),
+      ),
+    ]
+  }
+  const rows = connections.flatMap(({ id, name }, index): TreeRow[] => {
+    const row = { id, depth: 0, label: name, isOpen: isOpen(id) }
+    const topics = lists[index]?.data
+    if (!row.isOpen) return [row]
+    if (topics === undefined) return [row, waitingRow(row, lists[index]?.error)]
+    const prefix = id === currentId ? '' : `${sqlName(name)}.`
+    const state: TreeRow = {
+      id: `${id} kafka`,
+      depth: 1,
+      kind: 'name',
+      label: 'kafka',
+      detail: 'state',
+      isOpen: isOpen(`${id} kafka`) || filter !== '',
+    }
+    return [
+      row,
+      ...topics
+        .filter(({ isInternal }) => !isInternal)
+        .flatMap((topic) => {
+          const query = loaded[opened.findIndex((one) => one.id === id && one.topic === topic.name)]
+          return tableRows({
+            id: `${id}/${topic.name}`,
+            depth: 1,
+            label: topic.name,
+            name: prefix + sqlName(topic.name),
+            columns: query?.data,
+            error: query?.error,
+          })
+        }),
+      state,
+      ...(state.isOpen ? (catalog?.kafkaTables ?? []) : []).flatMap((table) =>
+        tableRows({
+          id: `${state.id} ${table.name}`,
+          depth: 2,
+          label: table.name,
+          hint: table.description,
+          name: `${prefix}kafka.${table.name}`,
+          columns: table.columns,
+        }),
+      ),
+    ]
+  })
+  const folder = catalog?.filesFolder ?? ''
+  const files: TreeRow[] = [
+    ...(catalog?.files ?? [])
+      .filter(matches)
+      .map(
+        (name): TreeRow => ({
+          id: `files ${name}`,
+          depth: 1,
+          kind: 'name',
+          label: name,
+          actions: actionsOf(quoteText(name)),
+        }),
+      ),
+    {
+      id: 'folder',
+      depth: 1,
+      kind: 'link',
+      label: 'Copy the path of the folder',
+      hint: `Queries can read Parquet, CSV and JSON files in ${folder}`,
+      actions: () => [{ id: 'copy', label: 'Copy the path', onSelect: () => void copyText(folder) }],
+    },
+  ]
+  return (
+    <NameTree
+      label="Tables"
+      rows={[
+        ...rows,
+        { id: 'files', depth: 0, label: 'Files', isOpen: isOpen('files') },
+        ...(isOpen('files') ? files : []),
+      ]}
+      onToggle={(id) => setOpenIds(isOpen(id) ? openIds.filter((one) => one !== id) : [...openIds, id])}
+    />
+  )
+}
+
+function waitingRow(parent: TreeRow, error: unknown): TreeRow {
+  return {
+    id: `${parent.id} waiting`,
+    depth: parent.depth + 1,
+    kind: 'message',
+    label: error ? errorMessage(error) : 'Loading…',
+  }
+}
