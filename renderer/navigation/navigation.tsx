@@ -23,8 +23,8 @@ export function useCurrentPage(): CurrentPage {
   const match = useRouterState({ select: (state) => state.matches.at(-1) })
   return useMemo(() => {
     // While a page loads, `location` is already the address of the new page. `match` is the visible page.
-    const path = match?.pathname ?? location.pathname
-    const isSettled = path === location.pathname
+    const path = decodePath(match?.pathname ?? location.pathname)
+    const isSettled = path === decodePath(location.pathname)
     return {
       pathPattern: match?.fullPath ?? '/',
       params: { ...(match?.params as PageParams | undefined) }, // all parameters of the routes are path segments
@@ -34,6 +34,15 @@ export function useCurrentPage(): CurrentPage {
       isSettled,
     }
   }, [location, match])
+}
+
+/** The router encodes spaces and accents in the path of a match, but not in the path of the location. */
+function decodePath(path: string): string {
+  try {
+    return decodeURI(path.replaceAll('%25', '%2525'))
+  } catch {
+    return path // the user typed an invalid address
+  }
 }
 
 /** Returns the part of the address after `#`, even if no page has this address. */
