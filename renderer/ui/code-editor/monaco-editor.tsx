@@ -52,6 +52,7 @@ function MonacoEditor(props: CodeEditorProps) {
   useEffect(() => {
     if (host.current === null) return
     const monaco = loadMonaco()
+    defineLoupeTheme(monaco.editor)
     const created = monaco.editor.create(host.current, {
       ...STATIC_OPTIONS,
       ...optionsOf(latestProps.current),

@@ -17,7 +17,6 @@ import 'monaco-editor/languages/features/json/jsonMode'
 import 'monaco-editor/languages/definitions/protobuf/register'
 import 'monaco-editor/languages/definitions/sql/register'
 import { registerCompletion } from './completion.ts'
-import { defineLoupeTheme } from './theme.ts'
 
 let isReady = false
 
@@ -31,7 +30,6 @@ export function loadMonaco(): typeof monaco {
     applyTextSchemas()
     registerCompletion(monaco)
   }
-  defineLoupeTheme(monaco.editor)
   return monaco
 }
 
