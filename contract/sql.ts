@@ -118,6 +118,7 @@ export const sql = {
     doc: 'Runs one SELECT statement and stores its result. Sends the progress, and then the finished run. Only one statement runs at a time.',
     input: SqlStatement.extend({ scope: SqlScope }),
     item: z.union([SqlProgress, SqlRun]),
+    maxUnread: 1, // a busy page skips outdated progress
     errors,
   }),
   rows: query({

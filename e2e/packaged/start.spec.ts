@@ -15,3 +15,9 @@ test('starts the local cluster with demo data', async ({ loupe }) => {
   await expect(page.getByRole('grid', { name: 'Records of orders' })).toContainText('orderId')
   expect(loupe.pageErrors).toEqual([])
 })
+
+test('runs SQL', async ({ loupe: { page } }) => {
+  await goTo(page, 'SQL')
+  await page.getByRole('button', { name: /^Revenue per minute/ }).click()
+  await expect(page.getByRole('grid', { name: 'Result' })).toContainText(/\d\.\d\d/)
+})

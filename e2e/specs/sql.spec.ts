@@ -4,7 +4,7 @@ import path from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
-import { saveScreenshot } from '../screens/screenshot.ts'
+import { saveScreenshots } from '../screens/screenshot.ts'
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
@@ -36,20 +36,20 @@ test('joins two topics, draws a chart, exports Parquet and reads it back', { tag
   await waitForLocalCluster(page)
   await goTo(page, 'SQL')
   await expect(page.getByRole('button', { name: /^Revenue per minute/ })).toBeVisible()
-  await saveScreenshot(page, 'sql-empty')
+
   // The demo may still be writing its first records.
   await expect(async () => {
     await run(page, JOIN)
     await expect(page.getByRole('button', { name: 'Stop', exact: true })).toBeHidden()
     await expect(gridOf(page)).toContainText('Lisboa', { timeout: 3_000 })
   }).toPass()
-  await page.getByRole('treeitem', { name: 'orders', exact: true }).click()
+  await page.getByRole('treeitem', { name: /^orders \d/ }).click()
   await expect(page.getByRole('treeitem', { name: 'totalCents int64' })).toBeVisible()
   await page.getByRole('radio', { name: 'Both' }).click()
   await expect(
     page.getByRole('figure', { name: 'revenue by city' }).locator('.recharts-bar-rectangle').first(),
   ).toBeVisible()
-  await saveScreenshot(page, 'sql-join')
+  await saveScreenshots(page, 'sql-join')
   const cells = await gridOf(page).getByRole('gridcell').allTextContents()
 
   await click(page, 'Export')
@@ -66,7 +66,7 @@ test('completes columns, marks errors, and stops a query', async ({ loupe: { pag
   await run(page, 'FROM orders o SELECT o.custmer, ')
   await expect(page.getByRole('alert').filter({ hasText: 'Did you mean customer?' })).toBeVisible()
   await expect(page.locator('.squiggly-error')).toHaveCount(1)
-  await saveScreenshot(page, 'sql-error')
+
   await expectAccessible(page)
   await page.keyboard.type('o.tot')
   await expect(page.locator('.suggest-widget .focused')).toContainText('totalCents')
@@ -95,11 +95,12 @@ test('keeps a saved query, its parameter and a pinned result after a reload', as
   expect(fs.readFileSync(path.join(dataDirectory, 'sql/queries/shop/Next id.sql'), 'utf8')).toBe(text)
 
   await page.reload()
+  await expect(page.getByRole('listitem').filter({ hasText: 'Next id' })).toBeVisible() // its tab
   await expect(gridOf(page)).toContainText('9007199254740993')
   await expect(page.getByRole('textbox', { name: 'Value of :id' })).toHaveValue('9007199254740992')
   await click(page, 'History')
   await expect(page.getByRole('row', { name: /AS next.*Pinned/ })).toBeVisible()
-  await saveScreenshot(page, 'sql-history')
+
   await page.getByRole('row', { name: /AS town/ }).dblclick()
   await expect(gridOf(page)).toContainText('Lisboa')
 })

@@ -81,6 +81,7 @@ export const engineContract = {
       doc: 'As sql.run.',
       input: z.custom<RunCall>(),
       item: z.custom<SqlProgress | SqlResult>(),
+      maxUnread: 1,
       errors: [],
     }),
     rows: method<StoredResult & { offset: number }, SqlRow[]>('As sql.rows.'),

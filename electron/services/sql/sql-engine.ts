@@ -119,8 +119,11 @@ export class SqlEngine {
       null,
       context,
     )
+    let sent: SqlProgress | null = null
     for (;;) {
       const result = await Promise.race([running, setTimeout(PROGRESS_INTERVAL_MS, null)])
+      if (result === null && sent === progress) continue
+      sent = progress
       yield result ?? progress
       if (result !== null) return
     }

@@ -72,7 +72,7 @@ export function statementError(
   message = message.replace(
     /^Values list "(.*)" does not have a column named "(.*)"$/,
     (_, table: string, column: string) =>
-      `${table} has no column ${column}.${suggestName(column, columnNames)}`,
+      `The column ${table}.${column} does not exist.${suggestName(column, columnNames)}`,
   )
   if (type === 'Out of Memory') message = OVER_LIMIT
   if (type === 'Permission' || /requires the extension/.test(message))

@@ -20,7 +20,7 @@ const COLUMNS: readonly Column<SqlRun>[] = [
     id: 'time',
     header: 'Time',
     width: 200,
-    cell: (run) => <Timestamp ms={run.startedAtMs} form="dateTime" />,
+    cell: (run) => <Timestamp ms={run.startedAtMs} form="full" />,
   },
   {
     id: 'text',

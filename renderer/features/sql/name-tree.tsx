@@ -1,7 +1,9 @@
 import { useVirtualizer } from '@tanstack/react-virtual'
 import { ChevronDown, ChevronRight } from 'lucide-react'
-import { type KeyboardEvent, useId, useRef, useState } from 'react'
+import { type KeyboardEvent, useId, useMemo, useRef, useState } from 'react'
+import { useTopicStats } from '../../domain/use-topic-stats.ts'
 import { cx } from '../../lib/cx.ts'
+import { formatCompact } from '../../lib/format-number.ts'
 import { ContextMenu, type MenuAction } from '../../ui/menu.tsx'
 import { useScrollMemory } from '../../ui/scroll-memory.ts'
 
@@ -13,6 +15,8 @@ export interface TreeRow {
   readonly depth: number
   readonly label: string
   readonly detail?: string
+  /** Shows the number of records of this topic of the current connection. */
+  readonly topic?: string | undefined
   readonly hint?: string
   readonly kind?: 'name' | 'message' | 'link'
   /** Undefined for a row without children. */
@@ -41,6 +45,12 @@ export function NameTree({
     overscan: 10,
   })
   useScrollMemory(element, label)
+  const visible = list
+    .getVirtualItems()
+    .flatMap((item) => rows[item.index]?.topic ?? [])
+    .join(' ')
+  const visibleNames = useMemo(() => visible.split(' ').filter(Boolean), [visible])
+  const stats = useTopicStats({ visibleNames, allNames: visibleNames, needsAll: false }).byName
   const index = Math.max(
     0,
     rows.findIndex((row) => row.id === activeId),
@@ -84,6 +94,7 @@ export function NameTree({
           {list.getVirtualItems().map(({ index: at, start }) => {
             const row = rows[at]
             if (row === undefined) return null
+            const count = stats.get(row.topic ?? '')?.figures.recordCount ?? null
             const Chevron = row.isOpen ? ChevronDown : ChevronRight
             return (
               <div
@@ -111,7 +122,7 @@ export function NameTree({
                 >
                   {row.label}
                 </span>{' '}
-                <span className="secondary nowrap">{row.detail}</span>
+                <span className="secondary nowrap">{count === null ? row.detail : formatCompact(count)}</span>
               </div>
             )
           })}

@@ -62,7 +62,10 @@ export function ResultGrid({
   )
   const jsonOf = (index: number) => rowJson(columns, rows[index] ?? [])
   return (
-    <div className="sql-grid sql-column">
+    <div
+      className="sql-grid sql-column"
+      style={{ width: gridColumns.reduce((sum, { width }) => sum + width, CELL_PADDING) }}
+    >
       <DataTable
         label="Result"
         storageKey="sql-result"

@@ -24,6 +24,11 @@ const TOOLTIP = {
   borderRadius: 'var(--radius)',
 }
 const MAX_POINTS_WITH_DOTS = 30
+const MAX_LEVEL_LABELS = 4
+const MAX_LABEL_LENGTH = 14
+const SLANTED = { angle: -45, textAnchor: 'end', interval: 0, height: 64 } as const
+const shorten = (label: string) =>
+  label.length > MAX_LABEL_LENGTH ? `${label.slice(0, MAX_LABEL_LENGTH - 1)}…` : label
 const compact = new Intl.NumberFormat('en', { notation: 'compact', maximumSignificantDigits: 3 })
 
 /** Lines over time, or bars. Unlike the charts for rates, it supports categories, fractions and negative values. */
@@ -39,7 +44,7 @@ export const ResultPlot = memo(function ResultPlot({
   const { ticksMs, format } = timeTicks(range, 'utc')
   return (
     <ResponsiveContainer>
-      <ComposedChart data={[...points]} aria-label={label} margin={{ top: 8, right: 0, bottom: 0, left: 16 }}>
+      <ComposedChart data={[...points]} aria-label={label} margin={{ top: 8, right: 0, bottom: 0, left: 24 }}>
         <CartesianGrid vertical={false} stroke="var(--line)" />
         {isTime ? (
           <XAxis
@@ -51,7 +56,12 @@ export const ResultPlot = memo(function ResultPlot({
             tickFormatter={format}
           />
         ) : (
-          <XAxis {...AXIS} dataKey="label" />
+          <XAxis
+            {...AXIS}
+            dataKey="label"
+            tickFormatter={shorten}
+            {...(points.length > MAX_LEVEL_LABELS ? SLANTED : {})}
+          />
         )}
         <YAxis
           {...AXIS}

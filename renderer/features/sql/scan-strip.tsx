@@ -6,7 +6,7 @@ import { formatInteger, plural } from '../../lib/format-number.ts'
 import { Button } from '../../ui/button.tsx'
 import { Progress } from '../../ui/progress.tsx'
 import { isLarge, scanText, scopeChoices } from './scan-text.ts'
-import type { RunState } from './use-run.ts'
+import { type RunState, useProgress } from './use-run.ts'
 
 export interface ScanStripProps {
   readonly run: RunState
@@ -23,8 +23,8 @@ export interface ScanStripProps {
 /** Shows what the statement reads, its progress, or its error. */
 export function ScanStrip(props: ScanStripProps) {
   const { run, scans = [], problem } = props
+  const { step, doneRecords, totalRecords } = useProgress()
   if (run.type === 'running') {
-    const { step, doneRecords, totalRecords } = run.progress
     return (
       <div className="sql-strip">
         <Summary title={`${step}…`}>

@@ -17,7 +17,7 @@ export interface TableActions {
   readonly onQuery: (text: string) => void
 }
 
-interface Table extends Pick<TreeRow, 'id' | 'depth' | 'label' | 'hint'> {
+interface Table extends Pick<TreeRow, 'id' | 'depth' | 'label' | 'hint' | 'topic'> {
   readonly name: string
   readonly columns: readonly SqlColumn[] | undefined
   readonly error?: unknown
@@ -103,6 +103,7 @@ export function TablesTree({ filter, onInsert, onQuery }: TableActions & { reado
             id: `${id}/${topic.name}`,
             depth: 1,
             label: topic.name,
+            topic: id === currentId ? topic.name : undefined,
             name: prefix + sqlName(topic.name),
             columns: query?.data,
             error: query?.error,
@@ -123,17 +124,15 @@ export function TablesTree({ filter, onInsert, onQuery }: TableActions & { reado
   })
   const folder = catalog?.filesFolder ?? ''
   const files: TreeRow[] = [
-    ...(catalog?.files ?? [])
-      .filter(matches)
-      .map(
-        (name): TreeRow => ({
-          id: `files ${name}`,
-          depth: 1,
-          kind: 'name',
-          label: name,
-          actions: actionsOf(quoteText(name)),
-        }),
-      ),
+    ...(catalog?.files ?? []).filter(matches).map(
+      (name): TreeRow => ({
+        id: `files ${name}`,
+        depth: 1,
+        kind: 'name',
+        label: name,
+        actions: actionsOf(quoteText(name)),
+      }),
+    ),
     {
       id: 'folder',
       depth: 1,

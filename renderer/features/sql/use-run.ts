@@ -5,32 +5,38 @@ import { type SqlSpan, sqlParameters, sqlStatements } from '#contract/sql-text'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
-import { onTabClosed, usePageState } from '../../navigation/page-state.ts'
+import { onTabClosed, usePageState, writePageState } from '../../navigation/page-state.ts'
 import type { TextRange } from '../../ui/code-editor/code-editor-props.ts'
 import { sqlQueries } from './queries.ts'
 import { changeQueryState, readQueryState } from './query-tabs.ts'
 import { isLarge } from './scan-text.ts'
 
 export type RunState =
-  | { readonly type: 'idle' | 'stopped' }
-  | { readonly type: 'running'; readonly progress: SqlProgress }
+  | { readonly type: 'idle' | 'running' | 'stopped' }
   /** The statement reads much, so the user must select a scope. */
   | { readonly type: 'asking'; readonly span: SqlSpan; readonly spans: readonly SqlSpan[] }
   | { readonly type: 'failed'; readonly span: SqlSpan; readonly error: unknown }
 
 const IDLE: RunState = { type: 'idle' }
+const STARTING: SqlProgress = { step: 'Starting', doneRecords: 0, totalRecords: 0 }
 const controllers = new Map<string, AbortController>()
 onTabClosed((path) => controllers.get(path)?.abort())
+
+/** The progress changes often. It is separate from the state, so that only the scan strip renders. */
+export function useProgress(): SqlProgress {
+  return usePageState('progress', STARTING)[0]
+}
 
 export function useRun(path: string) {
   const client = useClient()
   const cache = useQueryClient()
   const connectionId = useConnectionId()
   const [state, setState] = usePageState<RunState>('run', IDLE)
+  const setProgress = (value: SqlProgress) => writePageState(path, 'progress', { value, isStored: false })
 
   const runOne = async (input: SqlStatement & { scope: SqlScope }, runIds: string[], signal: AbortSignal) => {
     for await (const item of client.sql.run(input, { signal })) {
-      if ('step' in item) setState({ type: 'running', progress: item })
+      if ('step' in item) setProgress(item)
       else {
         cache.setQueryData(sqlQueries.history(client).queryKey, (runs = []) => [
           item,
@@ -51,7 +57,8 @@ export function useRun(path: string) {
     controllers.set(path, controller)
     const { scope, parameters } = readQueryState(path)
     const runIds: string[] = []
-    setState({ type: 'running', progress: { step: 'Starting', doneRecords: 0, totalRecords: 0 } })
+    setProgress(STARTING)
+    setState({ type: 'running' })
     try {
       for (span of spans) {
         const statement = statementOf(connectionId, span.text, parameters)

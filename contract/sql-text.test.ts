@@ -1,0 +1,30 @@
+import { expect, it } from 'vitest'
+import { SavedQueryName } from './sql.ts'
+import { rowJson, sqlParameters, sqlStatements } from './sql-text.ts'
+
+it('splits statements only outside of literals and comments', () => {
+  expect(
+    sqlStatements(`-- a;\nSELECT ';', ";", $x$;$x$;; /* ; */ FROM t -- end`).map(({ text }) => text),
+  ).toEqual([`SELECT ';', ";", $x$;$x$`, 'FROM t'])
+})
+
+it('distinguishes parameters from casts, structs and slices', () => {
+  expect(sqlParameters("SELECT :a::INT, {'k':v}, l[1:n], ':no' WHERE x=:b").map(({ text }) => text)).toEqual([
+    'a',
+    'b',
+  ])
+})
+
+it('writes valid JSON with all digits', () => {
+  const columns = ['BIGINT', 'DOUBLE', 'DOUBLE[]', 'DECIMAL(2,2)'].map((type, index) => ({
+    name: String(index),
+    type,
+  }))
+  expect(rowJson(columns, ['9007199254740993', 'inf', '[NaN]', '-.50'])).toBe(
+    '{"0":9007199254740993,"1":"inf","2":["NaN"],"3":-0.50}',
+  )
+})
+
+it.each(['../a', '/a', 'a/../../b', 'a\\..\\b', ''])('rejects the query name "%s"', (name) => {
+  expect(SavedQueryName.safeParse(name).success).toBe(false)
+})

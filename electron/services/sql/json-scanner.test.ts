@@ -1,0 +1,42 @@
+import fc from 'fast-check'
+import { describe, expect, it } from 'vitest'
+import { JsonScanner } from './json-scanner.ts'
+import { emptyShape, typeOf } from './shape.ts'
+
+describe('JsonScanner', () => {
+  it.each([
+    [['9223372036854775807', '-9223372036854775808', 'null'], 'BIGINT'],
+    [['9223372036854775808'], 'DECIMAL(38,0)'],
+    [['1', '0.30000000000000004', '1E-7'], 'DOUBLE'],
+    [['9007199254740993', '0.5'], 'DECIMAL(18,1)'],
+    [['1e999'], 'VARCHAR'],
+    [['"2024-02-29"'], 'DATE'],
+    [['"2023-02-29"'], 'VARCHAR'],
+    [['"2024-01-01T00:00:00.123456789Z"'], 'TIMESTAMP_NS'],
+    [['[]', '[{"b":true}]'], 'STRUCT("b" BOOLEAN)[]'],
+    [['{"id":1,"ID":2}'], 'JSON'],
+    [['1', '"text", invalid'], 'BIGINT'],
+  ])('gives %j the type %s', (values, type) => {
+    const shape = emptyShape()
+    for (const value of values) new JsonScanner().scan(Buffer.from(`{"a":${value}}`), shape)
+    expect(typeOf(shape)).toBe(`STRUCT("a" ${type})`)
+  })
+
+  it('accepts the same damaged objects as JSON.parse', () => {
+    const signs = fc.constantFrom('', ...Array.from('{}[]",:\\-+.e0 \n'))
+    fc.assert(
+      fc.property(fc.json({ maxDepth: 2 }), fc.nat(), signs, (json, position, sign) => {
+        const at = position % (json.length + 1)
+        const text = `{"a":${json.slice(0, at)}${sign}${json.slice(at + 1)}}`
+        const parse = expect(() => JSON.parse(text))
+        if (new JsonScanner().scan(Buffer.from(text), emptyShape()) === null) parse.toThrow()
+        else parse.not.toThrow()
+      }),
+      { seed: 1, numRuns: 1_000 },
+    )
+  })
+
+  it('rejects very deep values without a stack overflow', () => {
+    expect(new JsonScanner().scan(Buffer.from(`{"a":${'['.repeat(50_000)}`), emptyShape())).toBeNull()
+  })
+})

@@ -1,0 +1,66 @@
+import { randomUUID } from 'node:crypto'
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { afterAll, expect, it } from 'vitest'
+import { silentLogger } from '#broker/base/logger'
+import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { RunHistory } from './run-history.ts'
+import { SnapshotStore } from './snapshot-store.ts'
+import { emptyContent } from './topic-content.ts'
+
+const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-sql-test-'))
+afterAll(() => fs.rmSync(folder, { recursive: true }))
+
+it('deletes the least recently used snapshot, and ignores a damaged snapshot', () => {
+  const store = new SnapshotStore(path.join(folder, 'snapshots'))
+  const [used = ''] = ['used', 'unused'].map((key, index) => {
+    fs.writeFileSync(path.join(folder, key), Buffer.alloc(10_000))
+    const file =
+      store.save(key, { takenAtMs: 0, log: [], content: emptyContent(), files: [] }, path.join(folder, key))
+        .files[0]?.path ?? ''
+    fs.utimesSync(path.dirname(file), index, index)
+    return file
+  })
+  store.find('used')
+  store.shrinkTo(15_000)
+  expect(store.find('unused')).toBeNull()
+  expect(store.find('used')).not.toBeNull()
+  fs.truncateSync(used, 10)
+  expect(store.find('used')).toBeNull()
+})
+
+it('deletes old results, but keeps pinned results after a restart', () => {
+  const history = new RunHistory(folder, silentLogger)
+  fs.mkdirSync(path.join(folder, 'results'))
+  const result = {
+    columns: [],
+    rowCount: 1,
+    isTruncated: false,
+    readRecords: 0,
+    readBytes: 0,
+    snapshotAtMs: null,
+    notes: [],
+  }
+  const [pinned = '', old = ''] = Array.from({ length: 32 }, (_, index) => {
+    const id = randomUUID()
+    fs.writeFileSync(history.fileOf(id), '')
+    history.add({
+      id,
+      connectionId: LOCAL_CONNECTION_ID,
+      text: '',
+      parameters: {},
+      startedAtMs: 0,
+      elapsedMs: 0,
+      result,
+      error: null,
+      hasRows: true,
+      isPinned: index === 0,
+    })
+    return id
+  })
+  expect(fs.existsSync(history.fileOf(old))).toBe(false)
+  const restarted = new RunHistory(folder, silentLogger)
+  expect(fs.existsSync(restarted.resultOf(pinned).resultFile)).toBe(true)
+  expect(() => restarted.resultOf(old)).toThrow('no longer stored')
+})

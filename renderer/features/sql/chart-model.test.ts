@@ -1,0 +1,26 @@
+import { expect, it } from 'vitest'
+import { chartModel, defaultAxes } from './chart-model.ts'
+
+it('draws one line for each text, in the order of time, and reports sums', () => {
+  const columns = [
+    { name: 'at', type: 'TIMESTAMP' },
+    { name: 'city', type: 'VARCHAR' },
+    { name: 'n', type: 'HUGEINT' },
+  ]
+  const axes = { x: 'at', y: 'n', series: 'city' }
+  const rows = [
+    ['1970-01-01 00:00:02', 'Gent', '-5'],
+    ['1970-01-01 00:00:01', 'Wien', '1'],
+    ['1970-01-01 00:00:01', 'Wien', '2'],
+    [null, 'Graz', '9'],
+  ]
+  expect(defaultAxes(columns)).toEqual(axes)
+  expect(chartModel(columns, rows, axes)).toMatchObject({
+    series: ['Gent', 'Wien'],
+    points: [
+      { atMs: 1_000, values: [undefined, 3] },
+      { atMs: 2_000, values: [-5] },
+    ],
+    note: 'Adds up rows with the same at.',
+  })
+})
