@@ -69,6 +69,8 @@ export const SqlRun = SqlStatement.extend({
   elapsedMs: z.number(),
   result: SqlResult.nullable(),
   error: z.string().nullable(),
+  /** Identifies the masking rules of the run. Missing if masking was off. */
+  maskingId: z.string().optional(),
   /** True while the rows are on disk. */
   hasRows: z.boolean(),
   isPinned: z.boolean(),

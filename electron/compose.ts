@@ -115,6 +115,7 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
   })
   resources.defer(() => host.dispose())
   host.onChange(localAddressWriter(platform.dataDirectory, host))
+  const masking = () => (settings.value.isMasking ? settings.value.maskingRules : undefined)
   const connections = new Connections({
     profiles,
     secrets,
@@ -122,7 +123,7 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
     logger: logger.child('client'),
     localBootstrapServers: () => host.bootstrapServers,
     localAccess: () => host.adminAccess,
-    masking: () => (settings.value.isMasking ? settings.value.maskingRules : undefined),
+    masking,
     localSchemaRegistry: () => host.schemaRegistry,
     recordActivity: (entry) => activity.record(entry),
   })
@@ -165,6 +166,7 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
   const messages = createMessagesService(connections, { records: reader.records, clock, jobs })
   const sql = new SqlService({
     ...options.sql,
+    masking,
     dataDirectory: platform.dataDirectory,
     access: connections,
     services: () => app.services,

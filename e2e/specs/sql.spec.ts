@@ -117,5 +117,7 @@ test('runs the examples', async ({ loupe: { page, pageErrors } }) => {
   }
   await page.getByRole('radio', { name: /^Snapshot of/ }).press('Enter')
   await expect(page.getByText(/from the snapshot of/)).toBeVisible()
+  await page.keyboard.press('ControlOrMeta+Shift+h')
+  await expect(page.getByText(/without the current masking rules/)).toBeVisible()
   expect(pageErrors).toEqual([])
 })

@@ -6,6 +6,7 @@ import { type OffsetRange, systemRuntime } from '#broker'
 import { AppError } from '#contract/errors'
 import { NEWEST_RECORDS, type SqlProgress, type SqlScope } from '#contract/sql'
 import { quoteText } from '#contract/sql-text'
+import type { Masker } from '../masker.ts'
 import type { SchemaDecoders } from '../schema-decoders.ts'
 import type { DuckDbSession } from './duckdb-session.ts'
 import type { TopicSource } from './engine-contract.ts'
@@ -26,6 +27,7 @@ const PROGRESS_RECORDS = 1_000
 export interface TopicReader extends TopicAccess {
   readonly source: TopicSource
   readonly schemas: SchemaDecoders | null
+  readonly masker: Masker | null
 }
 
 export interface TopicLoad extends TopicReader {

@@ -2,6 +2,7 @@
 import { type KafkaClient, type OffsetRange, planRanges, type RangeStart } from '#broker'
 import { AppError } from '#contract/errors'
 import { type KeySample, locateKey } from '../key-partition.ts'
+import { MASK } from '../masker.ts'
 import type { Demand } from './parse-statement.ts'
 import { countOffsets, MAX_FAILING_MS, readRanges } from './read-ranges.ts'
 import type { Condition } from './syntax-tree.ts'
@@ -51,6 +52,7 @@ export async function planScan(
   const keys = on('_key').find(({ operator }) => operator === 'in')?.values ?? null
   const plan = { log, ranges, keys, notes: [] }
   if (keys === null || ranges.length < 2 || countOffsets(ranges) < MIN_RECORDS_FOR_PARTITIONER) return plan
+  if (keys.some((key) => key.includes(MASK))) return plan // a masked key stands for many keys
   const samples = await sampleKeys(access, log)
   const places = keys.map((key) => locateKey({ key, partitioner: null, samples }, log.length))
   const partitioner = places[0]?.partitioner ?? null

@@ -2,6 +2,7 @@
 import { isUtf8 } from 'node:buffer'
 import type { RecordView } from '#broker'
 import type { SchemaKey } from '#broker/serde/schema-frame'
+import { MASK, type Masker } from '../masker.ts'
 import type { SchemaDecoders } from '../schema-decoders.ts'
 import { decodeWithSchema, findSchemaPayload, type SchemaPayload } from '../schema-payload.ts'
 import { declareSchema } from './declare-schema.ts'
@@ -15,6 +16,8 @@ export interface LineOptions {
   /** Receives the shape of the values. */
   readonly content: TopicContent
   readonly schemas: SchemaDecoders | null
+  /** Masks records before DuckDB receives them, so no expression can reveal a hidden value. */
+  readonly masker: Masker | null
   /** Null accepts all keys. */
   readonly keys: readonly string[] | null
   readonly needsValues: boolean
@@ -40,7 +43,7 @@ export class RecordLines {
 
   /** Adds a record. If it returns a promise, a schema is loading: add the record again afterwards. */
   add(record: RecordView, partition: number): Promise<unknown> | null {
-    const { keys, needsValues } = this.#options
+    const { keys, needsValues, masker } = this.#options
     const keyPayload = findSchemaPayload(record, 'key')
     const payload = needsValues ? findSchemaPayload(record, 'value') : null
     const loading = this.#load(keyPayload?.key) ?? this.#load(payload?.key)
@@ -49,8 +52,9 @@ export class RecordLines {
     if (keys !== null && (key === null || !keys.includes(key))) return null
     let head = `{"p":${partition},"o":${record.offset},"t":${record.timestampMs},"k":${JSON.stringify(key)}`
     if (record.headerCount > 0)
-      head += `,"h":${JSON.stringify(Object.fromEntries(record.headers().map((header) => [header.key, textOf(header.value)])))}`
-    const value = needsValues ? this.#valueOf(record, payload) : null
+      head += `,"h":${JSON.stringify(Object.fromEntries(record.headers().map((header) => [header.key, masker?.hidesField(header.key) ? MASK : textOf(header.value, masker)])))}`
+    let value = needsValues ? this.#valueOf(record, payload) : null
+    if (masker !== null && Buffer.isBuffer(value)) value = Buffer.from(masker.mask(value.toString()))
     const { content } = this.#options
     if (value === null) this.#append(head, null)
     else if ('reason' in value) {
@@ -81,8 +85,10 @@ export class RecordLines {
   #keyOf(record: RecordView, payload: SchemaPayload | null): string | null {
     const decoded =
       payload && decodeWithSchema(payload, this.#options.schemas?.find(payload.key) ?? NO_REGISTRY)
-    if (decoded === null || 'reason' in decoded) return textOf(record.key())
-    return decoded.text.startsWith('"') ? String(JSON.parse(decoded.text)) : decoded.text
+    const { masker } = this.#options
+    if (decoded === null || 'reason' in decoded) return textOf(record.key(), masker)
+    const text = decoded.text.startsWith('"') ? String(JSON.parse(decoded.text)) : decoded.text
+    return masker?.mask(text) ?? text
   }
 
   #valueOf(record: RecordView, payload: SchemaPayload | null): Buffer | { readonly reason: string } | null {
@@ -114,8 +120,9 @@ export class RecordLines {
   }
 }
 
-/** Binary keys and headers become `0x…`, which SQL can cast to an integer. */
-function textOf(bytes: Buffer | null): string | null {
+/** Binary keys and headers become `0x…`, which SQL can cast to an integer. Masking hides them completely. */
+function textOf(bytes: Buffer | null, masker: Masker | null): string | null {
   if (bytes === null) return null
-  return bytes[0] !== 0 && isUtf8(bytes) ? bytes.toString() : `0x${bytes.toString('hex')}`
+  if (bytes[0] !== 0 && isUtf8(bytes)) return masker?.mask(bytes.toString()) ?? bytes.toString()
+  return masker === null ? `0x${bytes.toString('hex')}` : MASK
 }

@@ -9,6 +9,7 @@ import type { Implements } from '#contract/define'
 import { AppError } from '#contract/errors'
 import type { SqlProgress, SqlResult, TopicScan } from '#contract/sql'
 import { ClientCache } from '../client-cache.ts'
+import { Masker } from '../masker.ts'
 import { createSchemaCache } from '../schema-decoders.ts'
 import { DuckDbSession, restrictTo } from './duckdb-session.ts'
 import type { engineContract, RunCall, TopicSource } from './engine-contract.ts'
@@ -157,6 +158,7 @@ export class SqlEngine {
       source,
       signal,
       topic: source.topic,
+      masker: source.address.masking === undefined ? null : new Masker(source.address.masking),
       client: this.#clients.clientFor(source.address),
       schemas: this.#schemasFor(source.address),
     }

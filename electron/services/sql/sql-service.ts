@@ -2,12 +2,14 @@
  * Implements the area `sql` of the contract. This thread resolves names and reads the state of clusters. The thread
  * `sql-engine` reads records and runs DuckDB.
  */
-import { randomUUID } from 'node:crypto'
+import { createHash, randomUUID } from 'node:crypto'
 import path from 'node:path'
 import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
+import { AppError } from '#contract/errors'
+import type { MaskingRules } from '#contract/settings'
 import {
   MAX_RESULT_ROWS,
   type SqlProgress,
@@ -44,6 +46,9 @@ const LIMITS: SqlLimits = {
   timeoutMs: 120_000,
 }
 
+const MASKING_NOTE =
+  'Masking was on: conditions, joins and groups used the masked records. Files are not masked.'
+
 /** Replaces defaults. */
 export interface SqlOptions {
   readonly filesFolder?: string
@@ -53,6 +58,8 @@ export interface SqlOptions {
 export interface SqlParts extends SqlOptions {
   readonly dataDirectory: string
   readonly access: ClusterAccess
+  /** Undefined while masking is off. */
+  readonly masking: () => MaskingRules | undefined
   /** Returns the other services. The tables `kafka.*` use them. */
   readonly services: () => Omit<AppServices, 'sql'>
   readonly jobs: Pick<JobRunner, 'start'>
@@ -85,10 +92,10 @@ export class SqlService {
       explain: (statement, context) => this.#explain(statement, context),
       run: ({ scope, ...statement }, context) => this.#run(statement, scope, context),
       rows: async ({ runId, offset }, context) =>
-        (await this.#engine()).rows({ ...this.#history.resultOf(runId), offset }, context),
+        (await this.#engine()).rows({ ...this.#resultOf(runId), offset }, context),
       export: async ({ runId, format, file }, context) => {
         const filePath = path.resolve(filesFolder, file)
-        await (await this.#engine()).export({ ...this.#history.resultOf(runId), format, filePath }, context)
+        await (await this.#engine()).export({ ...this.#resultOf(runId), format, filePath }, context)
         return { filePath }
       },
       produce: (input, context) => this.#produce(input, context),
@@ -107,7 +114,11 @@ export class SqlService {
         files: await listFiles(filesFolder, DATA_FILE),
       }),
       functions: async (_, context) => (await this.#engine()).functions(null, context),
-      history: async () => this.#history.runs,
+      // The error of a cast contains the value.
+      history: async () =>
+        this.#history.runs.map((run) =>
+          run.error === null || this.#isVisible(run) ? run : { ...run, error: 'Masking hides this error.' },
+        ),
       pin: async ({ runId, isPinned }) => {
         this.#history.pin(runId, isPinned)
         return {}
@@ -121,6 +132,25 @@ export class SqlService {
 
   dispose(): Promise<void> {
     return this.#thread.dispose()
+  }
+
+  #maskingId(): string | undefined {
+    const rules = this.#parts.masking()
+    return rules && createHash('sha256').update(JSON.stringify(rules)).digest('hex')
+  }
+
+  /** A stored result cannot be masked afterwards, because the statement can rename and change values. */
+  #resultOf(runId: string) {
+    const result = this.#history.resultOf(runId)
+    if (this.#isVisible(this.#history.runs.find(({ id }) => id === runId))) return result
+    throw new AppError(
+      'invalid-input',
+      'This result was created without the current masking rules. Run the query again.',
+    )
+  }
+
+  #isVisible(run: SqlRun | undefined): boolean {
+    return [undefined, run?.maskingId].includes(this.#maskingId())
   }
 
   async #engine() {
@@ -141,7 +171,7 @@ export class SqlService {
   #sourceOf({ connectionId, topic, topicId, demand }: TopicTable): TopicSource {
     const address = this.#parts.access.address(connectionId)
     return {
-      key: JSON.stringify([connectionId, topic, topicId]),
+      key: JSON.stringify([connectionId, topic, topicId, address.masking]),
       address,
       topic,
       demand,
@@ -178,7 +208,13 @@ export class SqlService {
     context: CallContext,
   ): AsyncGenerator<SqlProgress | SqlRun> {
     const { clock, services, logger } = this.#parts
-    const started = { ...statement, id: randomUUID(), startedAtMs: clock.nowMs(), isPinned: false }
+    const started = {
+      ...statement,
+      id: randomUUID(),
+      startedAtMs: clock.nowMs(),
+      isPinned: false,
+      maskingId: this.#maskingId(),
+    }
     const finish = (result: SqlResult | null, error: string | null): SqlRun => {
       const run = {
         ...started,
@@ -214,6 +250,9 @@ export class SqlService {
           sources[view] =
             scope === 'snapshot' ? this.#sourceOf(table) : await this.#sourceWithStats(table, context)
       }
+      if (started.maskingId !== this.#maskingId())
+        throw new AppError('invalid-input', 'Masking was changed during the query. Run it again.')
+      const maskingNotes = started.maskingId === undefined ? [] : [MASKING_NOTE]
       const call = {
         ...this.#settings,
         statement,
@@ -224,7 +263,7 @@ export class SqlService {
       }
       for await (const item of (await this.#engine()).run(call, context)) {
         if ('columns' in item) failure = null
-        yield 'columns' in item ? finish(item, null) : item
+        yield 'columns' in item ? finish({ ...item, notes: [...maskingNotes, ...item.notes] }, null) : item
       }
     } catch (error) {
       if (context.signal.aborted) return
@@ -241,7 +280,12 @@ export class SqlService {
   ) {
     const { access, jobs, services } = this.#parts
     access.guard({ connectionId, action: 'produce records', objectName: topic, confirmation })
-    const result = this.#history.resultOf(runId)
+    const result = this.#resultOf(runId)
+    if (this.#history.runs.some(({ id, maskingId }) => id === runId && maskingId !== undefined))
+      throw new AppError(
+        'invalid-input',
+        'This result can contain masked values. Turn masking off and run the query again.',
+      )
     await services().topics.get({ connectionId, name: topic }, context) // a typing error must not create a topic
     const engine = await this.#engine()
     const { id } = jobs.start({

@@ -317,6 +317,33 @@ describe('results', () => {
     await expect.poll(() => rowsOf('SELECT _key, ids FROM "copy"')).toEqual([['k', '[9007199254740993]']])
   })
 
+  it('applies masking to records, snapshots and stored results', async () => {
+    const { settings, sql } = app.services
+    await fill('people', [
+      {
+        key: Buffer.from('a@example.com'),
+        value: Buffer.from('{"id":1,"phone":"123"}'),
+        headers: [{ key: 'token', value: Buffer.from('t') }],
+      },
+    ])
+    const text = "SELECT id, reverse(phone), _key, _headers['token'] FROM people"
+    const { runId, rows } = await app.run(text)
+    expect(rows).toEqual([['1', '321', 'a@example.com', 't']])
+    await settings.update({ isMasking: true }, CALL)
+    const masked = await app.run(text, { scope: 'snapshot' })
+    expect(masked).toMatchObject({
+      rows: [['1', '••••', '••••', '••••']],
+      notes: [expect.stringContaining('Masking')],
+    })
+    await expect(sql.rows({ runId, offset: 0 }, CALL)).rejects.toThrow('masking')
+    await expect(sql.export({ runId, format: 'csv', file: 'people.csv' }, CALL)).rejects.toThrow('masking')
+    await settings.update({ isMasking: false }, CALL)
+    await expect(
+      sql.produce({ runId: masked.runId, connectionId: app.connectionId, topic: 'people' }, CALL),
+    ).rejects.toThrow('masked values')
+    expect(await rowsOf(text)).toEqual(rows)
+  })
+
   it('prints only the result in a terminal', async () => {
     const args = [
       'electron/sql.ts',

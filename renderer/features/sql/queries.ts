@@ -2,6 +2,7 @@ import { queryOptions } from '@tanstack/react-query'
 import type { AppClient } from '#contract'
 import type { SqlStatement } from '#contract/sql'
 import type { ConnectionId } from '#contract/values'
+import { HAS_RECORDS } from '../../domain/use-masking.ts'
 
 const COLUMNS_LIFETIME_MS = 60_000
 const SCAN_INTERVAL_MS = 30_000
@@ -14,7 +15,11 @@ export const sqlQueries = {
   saved: (client: AppClient) =>
     queryOptions({ queryKey: ['sql', 'changing', 'saved'], queryFn: () => client.sql.saved({}) }),
   history: (client: AppClient) =>
-    queryOptions({ queryKey: ['sql', 'changing', 'history'], queryFn: () => client.sql.history({}) }),
+    queryOptions({
+      queryKey: ['sql', 'changing', 'history'],
+      meta: HAS_RECORDS,
+      queryFn: () => client.sql.history({}),
+    }),
   explain: (client: AppClient, statement: SqlStatement) =>
     queryOptions({
       queryKey: ['sql', 'changing', 'explain', statement],

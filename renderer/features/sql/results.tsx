@@ -7,6 +7,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { errorMessage } from '../../domain/describe-error.tsx'
 import { useGuardedAction } from '../../domain/guarded-action.tsx'
 import { useSettings } from '../../domain/settings-context.tsx'
+import { useMaskingKey } from '../../domain/use-masking.ts'
 import { formatBytes } from '../../lib/format-bytes.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { formatInteger, plural } from '../../lib/format-number.ts'
@@ -81,7 +82,7 @@ function Result({
   const [message, setMessage] = useState('')
   const pin = useSqlChange(() => client.sql.pin({ runId: run.id, isPinned: !run.isPinned }))
   const pages = useInfiniteQuery({
-    queryKey: ['sql', 'rows', run.id],
+    queryKey: ['sql', 'rows', run.id, useMaskingKey()],
     queryFn: ({ pageParam, signal }) => client.sql.rows({ runId: run.id, offset: pageParam }, { signal }),
     initialPageParam: 0,
     getNextPageParam: (last, all, offset) =>
