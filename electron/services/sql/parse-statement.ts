@@ -92,6 +92,7 @@ export async function parseStatement(statement: EditedText, parser: Parser): Pro
         ? "PIVOT needs its values, for example ON city IN ('Gent', 'Wien')."
         : 'Only SELECT, DESCRIBE and SUMMARIZE can run. To write a result, export it or produce it to a topic.',
     )
+  checkSources(root, statement)
   const tokens = sqlTokens(text)
   const spanOf = (node: SyntaxNode, tokenCount: number) => {
     const start = offsetOfByte(text, node.query_location ?? 0)
@@ -124,6 +125,21 @@ export async function parseStatement(statement: EditedText, parser: Parser): Pro
       typeof node.value?.value === 'string' ? [{ ...spanOf(node, 1), text: node.value.value }] : [],
     )
   return { tables, files }
+}
+
+/** Other table functions change DuckDB or run further SQL. For example, `enable_logging` can end the process. */
+const TABLE_FUNCTIONS =
+  /^(range|generate_series|unnest|repeat|glob|json_(each|tree)|sniff_csv|read_(csv|json|ndjson|parquet|text|blob)\w*|parquet_(scan|schema|metadata)|duckdb_(functions|keywords|types)|pg_timezone_names)$/i
+
+function checkSources(root: SyntaxNode, statement: EditedText): void {
+  for (const node of allNodes(root)) {
+    const reject = (message: string) =>
+      errorAt(statement.originalOffset(offsetOfByte(statement.text, node.query_location ?? 0)), message)
+    const name = node.function?.function_name ?? ''
+    if (node.type === 'TABLE_FUNCTION' && !TABLE_FUNCTIONS.test(name))
+      throw reject(`The table function ${name} is not available. Use a topic, a file, range or unnest.`)
+    if (node.type === 'SHOW_REF' && !node.query) throw reject('To list the topics, run FROM kafka.topics.')
+  }
 }
 
 async function serialize(text: string, { session, signal }: Parser): Promise<Serialized> {

@@ -98,10 +98,12 @@ export function structOf({ fields }: Shape, use: 'column' | 'reading'): string {
   return `STRUCT(${fields.map((field) => `${quoteName(field.name)} ${typeOf(field, use)}`).join(', ')})`
 }
 
-/** Describes each field that has values of several types. */
+/** Describes each field whose values do not fit one type. */
 export function conflictsOf(shape: Shape, path: string): string[] {
   const families = familiesOf(shape)
   if (families.length > 1) return [`${path} contains ${families.join(' and ')}, so its type is text.`]
+  if (shape.kinds & NUMBERS && typeOf(shape) === 'VARCHAR')
+    return [`The numbers of ${path} need more than ${MAX_DECIMAL_DIGITS} digits, so its type is text.`]
   return [
     ...shape.fields.flatMap((field) => conflictsOf(field, `${path}.${field.name}`)),
     ...(shape.items === null ? [] : conflictsOf(shape.items, `${path}[]`)),

@@ -78,7 +78,7 @@ export function statementError(
   if (type === 'Permission' || /requires the extension/.test(message))
     message = `Queries can only read files in ${filesFolder}. Copy the file to this folder.`
   if (parsed.error_subtype === 'COLUMN_NOT_FOUND' && name !== undefined && candidates)
-    message = `The column ${name} does not exist. Did you mean ${candidates.split(',')[0]}?`
+    message = `The column ${name} does not exist.${suggestName(name, [...candidates.split(','), ...columnNames]) || ' A topic has only the columns that its records have.'}`
   if (position === undefined) return new AppError('invalid-input', message, { cause: error })
   return errorAt(statement.originalOffset(offsetOfByte(statement.text, Number(position))), message)
 }

@@ -368,6 +368,9 @@ describe('bad input', () => {
     ["SELECT 'é', :p FROM ^ordres", 'Did you mean orders?'],
     ["/* a */ SELECT 'é', :p FROM orders WHERE ^ctiy = 1", 'Did you mean city?'],
     ['SELECT ^o.citi FROM orders o', 'Did you mean city?'],
+    ["FROM ^enable_logging(storage = 'file', storage_path = '/log')", 'not available'],
+    ["SELECT (FROM ^query('SELECT 1'))", 'not available'],
+    ['^SHOW TABLES', 'kafka.topics'],
     ['SELECT ^:other', 'needs a value'],
     ["^COPY (SELECT 1) TO 'x.csv'", 'Only SELECT'],
     ['SELECT 1; ^INSTALL httpfs', 'one statement'],
@@ -384,7 +387,7 @@ describe('bad input', () => {
     for (const table of [
       "'../../connections.json'",
       "'link.json'",
-      `query('FROM read_text(''${secret}'')')`,
+      `read_text('' || '${secret}')`,
       "'http://127.0.0.1:1/a.csv'",
     ])
       await expect(app.run(`FROM ${table}`), table).rejects.toThrow('can only read files in')

@@ -23,6 +23,7 @@ export interface SyntaxNode {
   readonly where_clause?: SyntaxNode | null
   readonly group_sets?: readonly unknown[]
   readonly aggregate_handling?: string
+  readonly query?: unknown
   readonly having?: unknown
   readonly qualify?: unknown
   readonly sample?: unknown
