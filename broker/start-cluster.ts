@@ -64,6 +64,8 @@ export interface StartClusterOptions {
   readonly kafkaVersion?: string
   /** Racks, assigned to the brokers in turn, for example `['a', 'b', 'c']`. Default: none. */
   readonly racks?: readonly string[]
+  /** The OTLP/HTTP address to which each node pushes its metrics. Default: none. */
+  readonly otlp?: string | undefined
   /** Broker configs by their Kafka names, for example `{ 'auto.create.topics.enable': false }`. */
   readonly configs?: Readonly<Record<string, string | number | boolean>>
   readonly logLevel?: LogLevel
@@ -161,6 +163,8 @@ export function openLocalCluster(options: {
   readonly logDirs?: number | undefined
   /** Racks, assigned to the brokers in turn. Default: none. */
   readonly racks?: readonly string[] | undefined
+  /** The OTLP/HTTP address to which each node pushes its metrics. Default: none. */
+  readonly otlp?: string | undefined
   /** The Kafka release that clients see. Default: the newest. */
   readonly release?: KafkaRelease | undefined
   readonly configs?: Readonly<Record<string, string>>
@@ -182,6 +186,7 @@ export function openLocalCluster(options: {
     isEphemeral: options.ephemeral,
     logDirectoryCount: options.logDirs ?? 1,
     racks,
+    otlp: options.otlp,
     release: options.release ?? NEWEST_RELEASE,
     isolation: options.isolation ?? 'thread',
     configs: {
@@ -261,6 +266,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     release: parseRelease(options.kafkaVersion ?? NEWEST_RELEASE) ?? undefined,
     isolation: options.isolation,
     racks: options.racks,
+    otlp: options.otlp,
     security: options.security,
     listeners: options.listeners,
     configs: configTexts(options.configs ?? {}),

@@ -27,6 +27,7 @@ const OPTION_NAMES: ReadonlySet<string> = new Set([
   'kafkaVersion',
   'isolation',
   'racks',
+  'otlp',
   'configs',
   'logLevel',
   'schemaRegistry',
@@ -93,6 +94,9 @@ export function checkStartOptions(options: unknown): void {
       `kafkaVersion must be one of ${KAFKA_RELEASES.join(', ')}, not ${describeValue(kafkaVersion)}`,
     )
   }
+  const { otlp } = options
+  if (otlp !== undefined && !(typeof otlp === 'string' && /^https?:/.test(otlp) && URL.canParse(otlp)))
+    throw invalidOption(`otlp must be an HTTP address, not ${describeValue(otlp)}`)
   if (!Array.isArray(racks) || !racks.every((rack) => typeof rack === 'string' && rack !== '')) {
     throw invalidOption(
       `racks must be a list of names, for example ['a', 'b', 'c'], not ${describeValue(racks)}`,

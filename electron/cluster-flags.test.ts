@@ -26,6 +26,7 @@ describe('the flags of the cluster command', () => {
 
   it.each([
     [['--racks', ',,,'], '--racks takes comma-separated names such as a,b,c, not ",,,".'],
+    [['--otlp', 'localhost:4318'], '--otlp takes an address'],
     [['--racks', 'a,,b'], 'not "a,,b".'],
     [['--racks', ''], 'not "".'],
     [

@@ -29,6 +29,7 @@ export const CLUSTER_HELP = `npm run cluster -- [options]
   --isolation HOW   thread: all nodes in one process; process: one process for each node (thread)
   --log-dirs N      log directories of each broker, 1 to 8 (1)
   --racks A,B,C     racks, assigned to the brokers in turn
+  --otlp URL        push the metrics of each node to this OTLP/HTTP address
   --kafka-version V advertise the API versions and features of this Kafka release, 2.8 to 4.3 (4.3)
   --security HOW    ssl, sasl_plaintext or sasl_ssl: clients need a certificate or a password; the JSON line contains
                     "clientProperties", a file with the settings for Kafka's tools
@@ -42,7 +43,7 @@ export const CLUSTER_HELP = `npm run cluster -- [options]
 
 When every broker accepts requests, one JSON line is printed to stdout:
   {"bootstrap":"127.0.0.1:9092,…","clusterId":"…","readyMs":…,
-   "brokers":[{"id":1,"host":"127.0.0.1","port":9092,"pid":…,"dataDir":"…"},…]}
+   "brokers":[{"id":1,"host":"127.0.0.1","port":9092,"pid":…,"dataDir":"…","metrics":"http://127.0.0.1:…"},…]}
 with "schemaRegistry":"http://…" unless --no-registry is given, with "controlPort" if --control-port is given, and with
 "clientProperties":"…" if --security is given.
 The cluster runs until SIGINT or SIGTERM and then stops cleanly.
@@ -62,6 +63,7 @@ export interface ClusterSettings {
   readonly isolation: Isolation
   readonly logDirs: number
   readonly racks: readonly string[]
+  readonly otlp: string | undefined
   readonly release: KafkaRelease
   /** Undefined for a cluster without security. */
   readonly security: ClusterProtocol | undefined
@@ -85,6 +87,7 @@ export function parseClusterFlags(argv: readonly string[]): ClusterSettings | 'h
     isolation: { type: 'string', default: 'thread' },
     'log-dirs': { type: 'string', default: '1' },
     racks: { type: 'string' },
+    otlp: { type: 'string' },
     'kafka-version': { type: 'string', default: NEWEST_RELEASE },
     security: { type: 'string' },
     'control-port': { type: 'string' },
@@ -111,6 +114,7 @@ export function parseClusterFlags(argv: readonly string[]): ClusterSettings | 'h
     isolation: choiceOption(values.isolation, 'isolation', ISOLATIONS),
     logDirs: integerOption(values['log-dirs'], { name: 'log-dirs', min: 1, max: 8 }),
     racks: racksOption(values.racks),
+    otlp: otlpOption(values.otlp),
     release: releaseOption(values['kafka-version']),
     security:
       values.security === undefined
@@ -159,6 +163,12 @@ export function quorumAdvice(controllerCount: number): string | null {
   const toleratedCount = controllerCount / 2 - 1
   const failures = toleratedCount === 1 ? '1 failure' : `${toleratedCount} failures`
   return `With ${controllerCount - 1} or ${controllerCount} controllers, the cluster tolerates ${failures}. With ${controllerCount + 1}, it tolerates ${toleratedCount + 1}.`
+}
+
+/** @throws UsageError. */
+function otlpOption(text: string | undefined): string | undefined {
+  if (text === undefined || (/^https?:/.test(text) && URL.canParse(text))) return text
+  throw new UsageError(`--otlp takes an address such as http://localhost:4318/v1/metrics, not "${text}".`)
 }
 
 /** @throws UsageError for an empty name. */

@@ -47,6 +47,7 @@ async function main(): Promise<void> {
     isolation: settings.isolation,
     logDirs: settings.logDirs,
     racks: settings.racks,
+    otlp: settings.otlp,
     release: settings.release,
     security: settings.security,
   })
@@ -93,17 +94,19 @@ async function main(): Promise<void> {
     }
   }
   const { bootstrapServers: bootstrap, clusterId, readyMs } = cluster
-  const brokers = cluster.brokers.map(({ nodeId, port, pid }) => ({
+  const brokers = cluster.brokers.map(({ nodeId, port, pid, metricsUrl }) => ({
     id: nodeId,
     host: cluster.options.host,
     port,
     pid,
     dataDir: cluster.directory.nodeDirectory(nodeId),
+    metrics: metricsUrl,
   }))
   const access = internalAccessTo(cluster)
   if (settings.hasRegistry) registry = await startRegistry({ ...access, port: null })
   const { client } = cluster.options
   const services = {
+    controllers: cluster.controllers.map(({ nodeId, metricsUrl }) => ({ id: nodeId, metrics: metricsUrl })),
     ...(client === null ? {} : { clientProperties: client.propertiesFile }),
     ...(registry === null ? {} : { schemaRegistry: registry.url }),
     ...(control === null ? {} : { controlPort: control.port }),

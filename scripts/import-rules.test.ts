@@ -32,6 +32,10 @@ const VIOLATIONS: Readonly<Record<string, readonly [string, string]>> = {
   ],
   'wire-has-no-io': ['broker/wire/seed.ts', `import net from 'node:net'`],
   'serde-has-no-io': ['broker/serde/seed.ts', `import { x } from '../client/kafka-client.ts'`],
+  'metrics-imports-only-base': [
+    'broker/metrics/seed.ts',
+    `import { KafkaError } from '../wire/kafka-error.ts'`,
+  ],
   'http-imports-only-base': ['broker/http/seed.ts', `import { KafkaError } from '../wire/kafka-error.ts'`],
   'raft-has-no-io': ['broker/raft/seed.ts', `import { performance } from 'node:perf_hooks'`],
   'engine-uses-runtime': ['broker/log/seed.ts', `import fs from 'node:fs'`],

@@ -120,6 +120,10 @@ export const importRules: readonly ImportRule[] = [
     to: /^broker\/(?!base\/|serde\/|wire\/)|^node:/,
     allowedSources: TEST_FILE,
   }),
+  forbid('metrics-imports-only-base', 'metrics/ imports only base/. node/ connects it to the components.', {
+    from: /^broker\/metrics\//,
+    to: /^broker\/(?!base\/|metrics\/)/,
+  }),
   forbid('http-imports-only-base', 'http/ imports only base/ and Node modules.', {
     from: /^broker\/http\//,
     to: /^broker\/(?!base\/|http\/)/,

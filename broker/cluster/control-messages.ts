@@ -21,6 +21,10 @@ export interface StartMessage {
   readonly host: string
   /** The port of the node. 0 selects a free port. */
   readonly port: number
+  /** The preferred port of the metrics endpoint. 0 selects a free port. */
+  readonly metricsPort: number
+  /** The OTLP/HTTP address to which each node pushes its metrics. Default: none. */
+  readonly otlp?: string | undefined
   /** All voters of the quorum. A single controller does not need to know its port in advance. */
   readonly controllers: readonly { readonly nodeId: number; readonly host: string; readonly port: number }[]
   readonly dataDirectory: string
@@ -115,6 +119,7 @@ export type WorkerMessage =
       readonly port: number
       /** The ports of a broker by listener name. */
       readonly listenerPorts: Readonly<Record<string, number>>
+      readonly metricsPort: number
       readonly durationMs: number
     }
   | { readonly type: 'failed'; readonly code: string; readonly message: string }

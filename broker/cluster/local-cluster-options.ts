@@ -31,6 +31,8 @@ export interface LocalClusterOptions {
   readonly logDirectoryCount: number
   /** The racks. They are assigned to the brokers in turn. Empty if the brokers have no racks. */
   readonly racks: readonly string[]
+  /** The OTLP/HTTP address to which each node pushes its metrics. Default: none. */
+  readonly otlp?: string | undefined
   /** The Kafka release that clients see. */
   readonly release: KafkaRelease
   readonly isolation: Isolation

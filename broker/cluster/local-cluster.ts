@@ -515,6 +515,8 @@ export class LocalCluster {
       clusterId: this.clusterId,
       host: this.options.host,
       port: node.port > 0 ? node.port : firstPort,
+      metricsPort: node.metricsPort,
+      otlp: this.options.otlp,
       controllers: this.controllers.map(({ nodeId, quorumPort }) => ({
         nodeId,
         host: this.options.host,

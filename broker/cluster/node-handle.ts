@@ -77,6 +77,8 @@ export class NodeHandle {
   listenerPorts: Readonly<Record<string, number>> = {}
   /** Port of the controller listener in a combined node. */
   controllerPort = 0
+  /** Port of the metrics endpoint. 0 before the first start. */
+  metricsPort = 0
   error: string | null = null
   /** True after `kill`, until the next start or stop. */
   isKilled = false
@@ -116,6 +118,11 @@ export class NodeHandle {
   /** Port for other brokers and internal clients. */
   get internalPort(): number {
     return this.listenerPorts[INTERNAL_LISTENER] ?? this.port
+  }
+
+  /** The address of `/metrics` and `/jolokia`, without these paths. */
+  get metricsUrl(): string {
+    return `http://127.0.0.1:${this.metricsPort}`
   }
 
   /** All open ports of the node. */
@@ -269,6 +276,7 @@ export class NodeHandle {
       case 'ready':
         if (this.state !== 'starting') return
         this.port = message.port
+        this.metricsPort = message.metricsPort
         this.listenerPorts = message.listenerPorts
         this.startDurationMs = message.durationMs
         this.#setState('running')

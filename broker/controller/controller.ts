@@ -21,6 +21,7 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import type { MetadataRecord } from '../wire/metadata-record.ts'
 import { fenceBroker } from './broker-commands.ts'
 import { BrokerSessions } from './broker-sessions.ts'
+import { ControllerMetrics } from './controller-metrics.ts'
 import type { Decision } from './decision.ts'
 import { type ElectionPolicy, electionPolicy, recordsForPreferredLeaders } from './elections.ts'
 import { initialFeatureRecords } from './feature-commands.ts'
@@ -61,6 +62,7 @@ export class Controller implements QuorumListener {
   readonly settings: ControllerSettings
   readonly image = new ClusterImage()
   readonly sessions: BrokerSessions
+  readonly metrics: ControllerMetrics
   readonly quorum: QuorumDriver
   readonly #runtime: Pick<Runtime, 'clock' | 'random'>
   readonly #logger: Logger
@@ -78,6 +80,7 @@ export class Controller implements QuorumListener {
     },
   ) {
     this.#runtime = runtime
+    this.metrics = new ControllerMetrics(runtime.clock)
     this.settings = options.settings
     this.quorum = options.quorum
     this.#logger = options.logger
@@ -106,6 +109,10 @@ export class Controller implements QuorumListener {
   onCommitted(records: readonly OffsetMetadataRecord[]): void {
     const changes = new ImageChanges()
     for (const record of records) this.#apply(record, changes)
+    const timestampMs = records.at(-1)?.timestampMs
+    if (timestampMs !== undefined)
+      this.metrics.appliedLagMs = Math.max(0, this.#runtime.clock.nowMs() - timestampMs)
+    if (!this.quorum.isLeader) this.metrics.fetchedRecords.mark(records.length)
   }
 
   onSnapshot({ id, records }: LoadedSnapshot): void {
@@ -167,7 +174,13 @@ export class Controller implements QuorumListener {
       )
     }
     this.#queuedCount += 1
-    const run = this.#tail.then(() => this.#run(decide)).finally(() => (this.#queuedCount -= 1))
+    const endQueueTime = this.metrics.queue.start()
+    const run = this.#tail
+      .then(() => {
+        endQueueTime()
+        return this.#run(decide)
+      })
+      .finally(() => (this.#queuedCount -= 1))
     this.#tail = run.catch(() => {})
     return run
   }
@@ -178,8 +191,15 @@ export class Controller implements QuorumListener {
       this.image.lastOffset + 1 === this.quorum.log.logEndOffset,
       'the image contains all earlier commands',
     )
+    this.metrics.startedCommandCount += 1
+    const endProcessing = this.metrics.processing.start()
     const { records, response } = decide(this.image)
-    if (records.length > 0) await this.quorum.append(records)
+    endProcessing()
+    if (records.length === 0) return response
+    this.metrics.countRecords(records, this.image)
+    const endCommit = this.metrics.commits.start()
+    await this.quorum.append(records)
+    endCommit()
     return response
   }
 
@@ -216,6 +236,7 @@ export class Controller implements QuorumListener {
     for (const brokerId of this.sessions.expired()) {
       const broker = this.image.brokers.get(brokerId)
       if (broker === undefined || broker.isFenced) continue
+      this.metrics.expiredSessionCount += 1
       this.#logger.warn('broker session expired', { brokerId })
       this.#inBackground((image) => fenceBroker(image, brokerId, this.policy()), `fencing broker ${brokerId}`)
     }

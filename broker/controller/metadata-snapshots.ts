@@ -41,6 +41,8 @@ export class MetadataSnapshots {
   }
   #bytesSinceLast = 0
   #lastMs: number
+  /** The size and monotonic time of the last snapshot. Until then, 0 and the start of the node. */
+  lastWritten: { readonly sizeBytes: number; readonly atMs: number }
 
   constructor(
     options: {
@@ -53,6 +55,7 @@ export class MetadataSnapshots {
   ) {
     this.#options = options
     this.#lastMs = nowMs
+    this.lastWritten = { sizeBytes: 0, atMs: nowMs }
   }
 
   /** Adds committed bytes of the log to the count since the last snapshot. */
@@ -86,6 +89,7 @@ export class MetadataSnapshots {
     })
     try {
       store.write(id, bytes)
+      this.lastWritten = { sizeBytes: bytes.length, atMs: now.monotonicMs }
       logger.info('snapshot written', { ...id, sizeBytes: bytes.length })
       this.#truncateLog()
     } catch (error) {

@@ -9,6 +9,7 @@
  *
  * This file is long, because the effects must run in order, in one place.
  */
+
 import { assert } from '../base/assert.ts'
 import type { CancelTimer } from '../base/clock.ts'
 import { delay } from '../base/clock.ts'
@@ -26,6 +27,7 @@ import { checkFetchPosition, type FetchPosition, type FetchPositionCheck } from 
 import { Raft, type RaftEffect, type RaftVote, type VoteRequest, type VoteResponse } from '../raft/raft.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { MetadataRecord } from '../wire/metadata-record.ts'
+import { ElectionMetrics } from './controller-metrics.ts'
 import { MetadataSnapshots, type SnapshotLimits } from './metadata-snapshots.ts'
 import { epochEndIn, QuorumFollower, startLogAtSnapshot } from './quorum-follower.ts'
 import type { QuorumPeers } from './quorum-peers.ts'
@@ -81,6 +83,7 @@ interface PendingAppend {
 
 /** Runs Raft on this node. */
 export class QuorumDriver {
+  readonly elections: ElectionMetrics
   readonly log: PartitionLog
   /** Snapshots of the log, for replicas that are behind the start of the log. */
   readonly store: SnapshotStore
@@ -110,6 +113,7 @@ export class QuorumDriver {
   constructor(options: QuorumDriverOptions) {
     const { runtime, log, logger } = options
     this.#options = options
+    this.elections = new ElectionMetrics(options.runtime.clock)
     this.log = log
     this.#waiters = new QuorumWaiters(runtime.clock)
     this.store = new SnapshotStore(runtime.disk, log.directory)
@@ -200,6 +204,14 @@ export class QuorumDriver {
   /** Increases with every election. */
   get epoch(): number {
     return this.#raft.epoch
+  }
+
+  get role() {
+    return this.#raft.role
+  }
+
+  get lastSnapshot() {
+    return this.#snapshots.lastWritten
   }
 
   get isLeader(): boolean {
@@ -327,6 +339,7 @@ export class QuorumDriver {
   }
 
   #persist(vote: RaftVote): void {
+    this.elections.onVoteChanged(vote)
     writeVote(this.#options.runtime.disk, this.log.directory, { vote, voters: this.#options.voters })
     this.#follower.wake()
   }

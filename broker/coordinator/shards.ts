@@ -5,7 +5,9 @@
  *
  * Invariant: there is exactly one shard for each partition that this broker leads.
  */
+
 import type { CancelTimer } from '../base/clock.ts'
+import { Timer } from '../metrics/histogram.ts'
 import type { Partition } from '../replication/partition.ts'
 import type { LeadershipListener } from '../replication/replica-manager.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
@@ -44,6 +46,7 @@ export interface ShardsOptions<Shard extends CoordinatorShard> extends Omit<Shar
 
 /** All shards of one coordinator on this broker. */
 export class Shards<Shard extends CoordinatorShard> implements LeadershipListener {
+  readonly loadTimer: Timer
   readonly #options: ShardsOptions<Shard>
   readonly #byPartition = new Map<number, Shard>()
   readonly #timers: readonly CancelTimer[]
@@ -51,6 +54,7 @@ export class Shards<Shard extends CoordinatorShard> implements LeadershipListene
 
   constructor(options: ShardsOptions<Shard>) {
     this.#options = options
+    this.loadTimer = new Timer(options.clock)
     this.#timers = options.housekeeping.map(({ intervalMs, run }) => options.clock.every(intervalMs, run))
   }
 
@@ -61,7 +65,11 @@ export class Shards<Shard extends CoordinatorShard> implements LeadershipListene
     const log = new ShardLog({ ...this.#options, partition })
     const shard = this.#options.createShard(log)
     this.#byPartition.set(partition.partition, shard)
-    log.load(shard, (recordCount) => shard.onLoaded?.(recordCount))
+    const stopTimer = this.loadTimer.start()
+    log.load(shard, (recordCount) => {
+      stopTimer()
+      shard.onLoaded?.(recordCount)
+    })
   }
 
   onNotLeader(topic: string, partition: number): void {

@@ -11,6 +11,7 @@ import type { GroupSettings } from '../config/group-settings.ts'
 import type { CoordinatorReplicas } from '../coordinator/shard-log.ts'
 import { Shards } from '../coordinator/shards.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
+import { Meter } from '../metrics/meter.ts'
 import type { Partition } from '../replication/partition.ts'
 import { partitionForKey } from '../replication/partition-for-key.ts'
 import type { LeadershipListener } from '../replication/replica-manager.ts'
@@ -76,6 +77,9 @@ export interface CommitRequest extends Committer {
 
 /** The group coordinator of one broker. */
 export class GroupCoordinator implements LeadershipListener {
+  readonly commits: Meter
+  /** Completed rebalances of classic groups. */
+  readonly rebalances: Meter
   readonly #options: GroupCoordinatorOptions
   readonly #shards: Shards<GroupShard>
   readonly #deletedTopics: DeletedTopics
@@ -85,6 +89,8 @@ export class GroupCoordinator implements LeadershipListener {
     const { clock, random } = options.runtime
     const { replicas, logger, image, settings } = options
     this.#options = options
+    this.commits = new Meter(clock)
+    this.rebalances = new Meter(clock)
     this.#deletedTopics = new DeletedTopics(image.topics)
     const newMemberId = memberIdSource(random)
     const inBackground = (task: Promise<void>) => this.#inBackground(task)
@@ -120,6 +126,19 @@ export class GroupCoordinator implements LeadershipListener {
     this.#shards.stop()
   }
 
+  /** Measures how long the partitions take to load. */
+  get loadTimer() {
+    return this.#shards.loadTimer
+  }
+
+  /** Number of committed offsets in the loaded partitions. */
+  get offsetCount(): number {
+    let count = 0
+    for (const { state } of this.#shards.loadedShards())
+      for (const groupId of state.offsets.groups()) count += state.offsets.countOf(groupId)
+    return count
+  }
+
   /** Joins a group; resolves when the rebalance is complete. Rejects with KafkaError for the whole request. */
   async joinGroup(request: JoinGroupRequest, client: JoiningClient): Promise<JoinResponse> {
     const shard = this.shardOf(request.groupId, 'named')
@@ -134,7 +153,10 @@ export class GroupCoordinator implements LeadershipListener {
    * Rejects with KafkaError.
    */
   async syncGroup(request: SyncGroupRequest, closed: AbortSignal): Promise<SyncResponse> {
-    return sync(this.shardOf(request.groupId, 'named'), request, closed)
+    const response = await sync(this.shardOf(request.groupId, 'named'), request, closed)
+    // Only the leader sends assignments, once per rebalance.
+    if (response.errorCode === 0 && request.assignments.length > 0) this.rebalances.mark()
+    return response
   }
 
   /** @throws KafkaError REBALANCE_IN_PROGRESS, UNKNOWN_MEMBER_ID, ILLEGAL_GENERATION and others. */
@@ -211,6 +233,7 @@ export class GroupCoordinator implements LeadershipListener {
     this.#removeDeletedTopics(new Set(offsets.map(({ topic }) => topic)))
     const { records, outcomes } = this.#decideCommit(shard, request, offsets)
     await shard.write(records)
+    this.commits.mark(records.length)
     return outcomes
   }
 
@@ -302,9 +325,16 @@ export class GroupCoordinator implements LeadershipListener {
 
   /** All groups of this coordinator. @throws KafkaError COORDINATOR_LOAD_IN_PROGRESS while a partition is loading. */
   listGroups(): ListedGroup[] {
+    for (const { log } of this.#shards.all())
+      if (log.isLoading) throw new KafkaError('COORDINATOR_LOAD_IN_PROGRESS')
+    return this.loadedGroups()
+  }
+
+  /** The groups of all partitions that are not loading. */
+  loadedGroups(): ListedGroup[] {
     const allGroups: ListedGroup[] = []
     for (const shard of this.#shards.all()) {
-      if (shard.log.isLoading) throw new KafkaError('COORDINATOR_LOAD_IN_PROGRESS')
+      if (shard.log.isLoading) continue
       for (const groupId of shard.groupIds()) {
         const kind = shard.groupsContaining(groupId)
         if (kind !== undefined) allGroups.push(kind.list(groupId))

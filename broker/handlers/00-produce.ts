@@ -9,6 +9,7 @@ import { errorCode, KafkaError } from '../wire/kafka-error.ts'
 import { endpointOf } from './03-metadata.ts'
 import type { RequestContext } from './handler.ts'
 import { isInternalTopic } from './internal-topics.ts'
+import { countRejectedBatch } from './produce/count-rejected-batch.ts'
 import { logRejectedBatch } from './produce/log-rejected-batch.ts'
 import { recordErrorsOf } from './produce/record-errors.ts'
 import {
@@ -181,6 +182,8 @@ function append(
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error
     logRejectedBatch(error, { topic: target.name, ...target.data }, services)
+    const topic = services.image.topics.get(target.name ?? '')?.name ?? null
+    countRejectedBatch(error, { topic, sizeBytes: records?.length ?? 0 }, services.replicas.metrics.topics)
     return { partitionResponse: errorResponse(index, error, target.name, services), pending: null }
   }
 }

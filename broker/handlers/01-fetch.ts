@@ -10,6 +10,12 @@ import { type BrokerServices, brokerHandler } from './services.ts'
 
 const READ_COMMITTED = 1
 
+/** As in Kafka, only unexpected errors count as failed fetches. */
+const FAILED_READS: ReadonlySet<number> = new Set([
+  errorCode('CORRUPT_MESSAGE'),
+  errorCode('UNKNOWN_SERVER_ERROR'),
+])
+
 /** Limit for the unsent responses of a broker, in bytes. Above this limit, a fetch returns only one batch. */
 const MAX_UNSENT_FETCH_BYTES = 256 * MIB
 
@@ -74,7 +80,8 @@ export const fetchHandler = brokerHandler({
 interface FetchAttempt {
   readonly results: readonly TargetResult[]
   readonly lease: BufferLease
-  readonly isFollower: boolean
+  /** Null for a consumer. */
+  readonly followerId: number | null
 }
 
 function attempt(
@@ -114,12 +121,12 @@ function attempt(
         ? results.map((result) => convertForOldClient(result, version))
         : results,
     lease,
-    isFollower: follower !== null,
+    followerId: follower?.brokerId ?? null,
   }
 }
 
 /** The follower that sent the request, or null for a consumer. */
-function followerOf({ replicaId, replicaState }: FetchRequest) {
+export function followerOf({ replicaId, replicaState }: FetchRequest) {
   const brokerId = replicaState.replicaId >= 0 ? replicaState.replicaId : replicaId
   return brokerId < 0 ? null : { brokerId, brokerEpoch: replicaState.replicaEpoch }
 }
@@ -187,13 +194,19 @@ function trackLeadership(partitions: readonly Partition[]): () => boolean {
 
 function respond(
   plan: FetchPlan,
-  { results, lease, isFollower }: FetchAttempt,
+  { results, lease, followerId }: FetchAttempt,
   { services, onSent, session }: RequestContext<BrokerServices>,
 ): FetchResponseInput {
   onSent(lease.release)
-  if (isFollower) {
-    for (const { partition, sizeBytes } of results)
-      if (partition?.isThrottledAsLeader) services.replicas.leaderQuota.record(sizeBytes)
+  const { metrics, leaderQuota } = services.replicas
+  for (const { partition, sizeBytes, partitionResponse } of results) {
+    const topic = partition?.topic ?? null
+    metrics.topics.mark('TotalFetchRequests', topic)
+    if (FAILED_READS.has(partitionResponse.errorCode ?? 0)) metrics.topics.mark('FailedFetchRequests', topic)
+    if (followerId !== null && partition?.isThrottledAsLeader) leaderQuota.record(sizeBytes)
+    if (partition === null || sizeBytes === 0) continue
+    if (followerId === null) metrics.topics.mark('BytesOut', topic, sizeBytes)
+    else metrics.countReplication('Out', sizeBytes, partition.image.addingReplicas.includes(followerId))
   }
   return {
     errorCode: 0,

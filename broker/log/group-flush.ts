@@ -1,4 +1,5 @@
 import { type Disk, DiskError } from '../base/disk.ts'
+import type { Timer } from '../metrics/histogram.ts'
 import type { Segment } from './segment.ts'
 
 /**
@@ -69,4 +70,9 @@ export async function syncFile(disk: Disk, path: string): Promise<void> {
   } finally {
     file.close()
   }
+}
+
+/** Records the duration of a flush that has just started. */
+export function timeFlush(timer: Timer | undefined, flush: Promise<void>): Promise<void> {
+  return timer === undefined ? flush : flush.then(timer.start())
 }

@@ -60,6 +60,8 @@ export interface LogCleanerOptions {
  * LogCleaner, LogCleanerManager.
  */
 export class LogCleaner {
+  /** The duration and the result of the last compaction, and the state of the logs at the last check. */
+  readonly statistics = { cleanSeconds: 0, recopyPercent: 0, dirtyPercent: 0, uncleanableCount: 0 }
   readonly #options: LogCleanerOptions
   readonly #uncleanable = new WeakSet<PartitionLog>()
   #current: PartitionLog | null = null
@@ -122,9 +124,12 @@ export class LogCleaner {
     const nowMs = clock.nowMs()
     const logs = this.#options.logs()[Symbol.iterator]()
     let dirtiest: Candidate | null = null
+    const found = { dirtyPercent: 0, uncleanableCount: 0 }
     const checkLog = (log: PartitionLog) => {
+      if (this.#uncleanable.has(log)) found.uncleanableCount += 1
       if (finishedLogs.has(log) || this.#uncleanable.has(log)) return
       const plan = this.#attempt(log, () => log.compaction.plan(nowMs))
+      found.dirtyPercent = Math.max(found.dirtyPercent, 100 * (plan?.dirtyRatio ?? 0))
       if (plan === null || !isCompactionDue(plan, log.config)) return
       if (dirtiest === null || plan.dirtyRatio > dirtiest.plan.dirtyRatio) dirtiest = { log, plan }
     }
@@ -132,6 +137,7 @@ export class LogCleaner {
       runInSlices(clock, () => {
         const { value: log } = logs.next()
         if (log === undefined || this.#isStopped) {
+          Object.assign(this.statistics, found)
           resolve(this.#isStopped ? null : dirtiest)
           return false
         }
@@ -152,6 +158,8 @@ export class LogCleaner {
         throttle: new CleanerThrottle(clock, settings.cleanerBytesPerSecond),
       })
       if (result === null) return
+      this.statistics.cleanSeconds = (clock.monotonicMs() - startedMs) / SECOND_MS
+      this.statistics.recopyPercent = (100 * result.bytesAfter) / Math.max(1, result.bytesBefore)
       logger.info('compacted', {
         log: nameOf(log),
         ...result,

@@ -6,12 +6,14 @@
  * Invariants: Each partition has one log, in one online directory. The broker does not use a directory that
  * has failed.
  */
+
 import { assert } from '../base/assert.ts'
 import type { DiskError } from '../base/disk.ts'
 import type { LogConfig } from '../base/log-config.ts'
 import { describeError, type Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
 import { MIB } from '../base/units.ts'
+import { Timer } from '../metrics/histogram.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { type Uuid, ZERO_UUID } from '../wire/reader.ts'
 import { createFaultReportingDisk } from './fault-reporting-disk.ts'
@@ -62,6 +64,7 @@ interface ReplicaRequest {
 
 /** Manages the log directories of one broker. */
 export class LogDirectories {
+  readonly flushTimer: Timer
   readonly #logger: Logger
   readonly #clock: Runtime['clock']
   readonly #directories: readonly LogDirectory[]
@@ -83,6 +86,7 @@ export class LogDirectories {
     assert(options.directories.length <= MAX_LOG_DIRECTORIES, 'the number of log directories is limited')
     this.#logger = options.logger
     this.#clock = options.runtime.clock
+    this.flushTimer = new Timer(this.#clock)
     this.#directories = options.directories.map((directory) => this.#openDirectory(directory, options))
     if (this.online.length === 0) {
       const [first] = options.directories
@@ -285,7 +289,7 @@ export class LogDirectories {
     try {
       directory.manager = LogManager.open({
         directory: path,
-        runtime: { ...options.runtime, disk },
+        runtime: { ...options.runtime, disk, flushTimer: this.flushTimer },
         logger: options.logger,
         onFault: (error) => this.#fail(directory, error),
         ...(options.settings === undefined ? {} : { settings: options.settings }),

@@ -23,7 +23,7 @@ import { FileHandles } from './file-handles.ts'
 import { FolderRemovals } from './folder-removals.ts'
 import { FutureLogs } from './future-logs.ts'
 import { DEFAULT_LOG_CLEANER_SETTINGS, LogCleaner, type LogCleanerSettings } from './log-cleaner.ts'
-import type { OpenLogOptions } from './log-types.ts'
+import type { LogRuntime, OpenLogOptions } from './log-types.ts'
 import { PartitionLog } from './partition-log.ts'
 import { parsePartitionDirectoryName, partitionDirectoryName } from './segment-names.ts'
 import { wrapDiskErrors } from './storage-error.ts'
@@ -67,7 +67,7 @@ export const DEFAULT_LOG_MANAGER_SETTINGS: LogManagerSettings = {
 export interface LogManagerOptions {
   /** The log directory. It is created if it does not exist. */
   readonly directory: string
-  readonly runtime: Pick<Runtime, 'disk' | 'clock' | 'random'>
+  readonly runtime: LogRuntime & Pick<Runtime, 'random'>
   readonly logger: Logger
   readonly settings?: Partial<LogManagerSettings>
   /**
@@ -97,7 +97,7 @@ export class LogManager {
   readonly directory: string
   /** Whether the last shutdown was clean. */
   readonly hadCleanShutdown: boolean
-  readonly #runtime: Pick<Runtime, 'disk' | 'clock' | 'random'>
+  readonly #runtime: LogRuntime & Pick<Runtime, 'random'>
   readonly #logger: Logger
   readonly #settings: LogManagerSettings
   readonly #onFault: (error: DiskError) => void
@@ -109,7 +109,7 @@ export class LogManager {
   readonly #logStartOffsets: Map<string, number>
   readonly #highWatermarks: Map<string, number>
   readonly #cleanedOffsets: Map<string, number>
-  readonly #cleaner: LogCleaner
+  readonly cleaner: LogCleaner
   readonly #writtenCheckpoints = new Map<string, string>()
   readonly #timers = new Set<CancelTimer>()
   readonly #removals: FolderRemovals
@@ -150,7 +150,7 @@ export class LogManager {
     this.#logStartOffsets = this.#readCheckpoint(LOG_START_OFFSET_FILE)
     this.#highWatermarks = this.#readCheckpoint(HIGH_WATERMARK_FILE)
     this.#cleanedOffsets = this.#readCheckpoint(CLEANER_OFFSET_FILE)
-    this.#cleaner = new LogCleaner({
+    this.cleaner = new LogCleaner({
       clock: options.runtime.clock,
       logger: options.logger,
       settings: this.#settings,
@@ -168,7 +168,7 @@ export class LogManager {
     const { clock } = this.#runtime
     const runEvery = (intervalMs: number, task: () => void) => this.#timers.add(clock.every(intervalMs, task))
     runEvery(this.#settings.retentionCheckIntervalMs, () => this.runRetention())
-    this.#cleaner.start()
+    this.cleaner.start()
     runEvery(this.#settings.flushCheckIntervalMs, () => this.#flushDue())
     runEvery(this.#settings.checkpointIntervalMs, () =>
       this.#logErrors('checkpoint', () => this.checkpoint()),
@@ -361,7 +361,7 @@ export class LogManager {
 
   /** Compacts all logs that are due, without waiting for the periodic task. */
   runCleaner(): Promise<void> {
-    return this.#cleaner.run()
+    return this.cleaner.run()
   }
 
   /** Writes the recovery points and log start offsets. @throws KafkaError KAFKA_STORAGE_ERROR. */
@@ -565,7 +565,7 @@ export class LogManager {
   }
 
   #stopTimers(): void {
-    this.#logErrors('stopping compaction', () => this.#cleaner.stop())
+    this.#logErrors('stopping compaction', () => this.cleaner.stop())
     this.#cancelRetention()
     for (const cancel of this.#timers) cancel()
     this.#timers.clear()

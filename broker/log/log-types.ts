@@ -5,6 +5,7 @@ import type { Int64 } from '../base/int64.ts'
 import type { LogConfig } from '../base/log-config.ts'
 import type { Logger } from '../base/logger.ts'
 import { DAY_MS, GIB, HOUR_MS, MIB, MINUTE_MS } from '../base/units.ts'
+import type { Timer } from '../metrics/histogram.ts'
 import type { CompressionName } from '../wire/compression/codec.ts'
 import type { FileHandles } from './file-handles.ts'
 
@@ -37,6 +38,8 @@ export const DEFAULT_LOG_CONFIG: LogConfig = {
 
 /** Dependencies of a log. */
 export interface LogRuntime {
+  /** Measures each flush. */
+  readonly flushTimer?: Timer
   readonly disk: Disk
   readonly clock: Clock
 }

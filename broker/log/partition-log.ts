@@ -16,7 +16,7 @@ import {
 import { replaceWithoutSync } from './checkpoint.ts'
 import type { CleanedSegment } from './cleaned-segment.ts'
 import { FileHandles } from './file-handles.ts'
-import { GroupFlush } from './group-flush.ts'
+import { GroupFlush, timeFlush } from './group-flush.ts'
 import { LeaderEpochs } from './leader-epochs.ts'
 import { LogCompaction } from './log-compaction.ts'
 import type {
@@ -63,7 +63,7 @@ export class PartitionLog {
   readonly #epochs: LeaderEpochs
   readonly #transactions: TransactionIndex
   readonly #store: SegmentStore
-  readonly #groupFlush = new GroupFlush(() => this.#flushOnce())
+  readonly #groupFlush = new GroupFlush(() => timeFlush(this.#runtime.flushTimer, this.#flushOnce()))
   #config: LogConfig
   #logStartOffset: number
   #logEndOffset: number

@@ -2,6 +2,7 @@
  * The listening socket of a broker or controller, and its connections. Accepts connections up to the limits,
  * and closes idle connections.
  */
+
 import { BufferPool } from '../base/buffer-pool.ts'
 import { toPlainIpv4 } from '../base/ip-address.ts'
 import type { Logger } from '../base/logger.ts'
@@ -14,6 +15,7 @@ import type {
 } from '../base/network.ts'
 import type { Runtime } from '../base/runtime.ts'
 import { MIB, SECOND_MS } from '../base/units.ts'
+import { Meter } from '../metrics/meter.ts'
 import { type ConnectionCounters, type FrameProcessor, ServerConnection } from './server-connection.ts'
 
 /** Maximum numbers of connections of a listener. */
@@ -62,6 +64,7 @@ const REQUEST_POOL_BYTES = 16 * MIB
 /** The listening socket of a node. */
 export class Listener {
   readonly counters: ConnectionCounters = { bytesIn: 0, bytesOut: 0, requests: 0 }
+  readonly createdConnections: Meter
   readonly #options: ListenerOptions
   readonly #runtime: Pick<Runtime, 'clock' | 'network'>
   readonly #logger: Logger
@@ -75,12 +78,23 @@ export class Listener {
 
   constructor(runtime: Pick<Runtime, 'clock' | 'network'>, logger: Logger, options: ListenerOptions) {
     this.#runtime = runtime
+    this.createdConnections = new Meter(runtime.clock)
     this.#logger = logger
     this.#options = options
   }
 
   get connectionCount(): number {
     return this.#connections.size
+  }
+
+  /** The sum of the queues of all connections. */
+  get queueSizes(): ServerConnection['queueSizes'] {
+    const total = { requests: 0, responses: 0 }
+    for (const { queueSizes } of this.#connections.values()) {
+      total.requests += queueSizes.requests
+      total.responses += queueSizes.responses
+    }
+    return total
   }
 
   /** Opens the socket and resolves with its port. Rejects with `NetworkError` if the port is in use. */
@@ -128,6 +142,7 @@ export class Listener {
     }
     this.#countByAddress.set(address, (this.#countByAddress.get(address) ?? 0) + 1)
     const id = this.#nextId++
+    this.createdConnections.mark()
     const serverConnection = new ServerConnection({
       id,
       connection,

@@ -31,6 +31,8 @@ export interface Response {
   readonly chunks: readonly Uint8Array[] | null
   /** Called exactly once, when the chunks were sent or dropped. Their memory can then be reused. */
   readonly onSent: (() => void) | null
+  /** Called with the monotonic time before the response is written. */
+  readonly onSending?: (nowMs: number) => void
 }
 
 /** Processes a request frame and returns the response. An exception or a rejection closes the connection. */
@@ -40,11 +42,12 @@ export interface FrameProcessor {
    * request can then start before this request has a response.
    */
   isPipelined(frame: Buffer): boolean
-  process(frame: Buffer, connection: ServerConnection): Response | Promise<Response>
+  process(frame: Buffer, connection: ServerConnection, receivedMs: number): Response | Promise<Response>
 }
 
 /** A received request frame. */
 interface Frame {
+  readonly receivedMs: number
   readonly bytes: Buffer
   /** Releases the memory of the frame. Null if the memory is not reusable. */
   readonly release: (() => void) | null
@@ -149,6 +152,14 @@ export class ServerConnection {
     return this.#inFlight.length > 0 || this.#waiting.size > 0
   }
 
+  /** Requests that have not started, and responses that wait for an earlier response. */
+  get queueSizes(): { readonly requests: number; readonly responses: number } {
+    return {
+      requests: this.#waiting.size + this.#overflow.length,
+      responses: this.#inFlight.filter(({ response }) => response !== null).length,
+    }
+  }
+
   /** The distinguished name in the certificate of the client, or null. */
   get peerName(): string | null {
     return this.#connection.peerName
@@ -183,7 +194,9 @@ export class ServerConnection {
     this.lastActiveMs = this.#clock.monotonicMs()
     try {
       this.#assembler.push(chunk, (bytes, release) =>
-        this.#enqueue(release === null ? this.#copy(bytes) : { bytes, release }),
+        this.#enqueue(
+          release === null ? this.#copy(bytes) : { bytes, release, receivedMs: this.lastActiveMs },
+        ),
       )
     } catch (error) {
       this.#closeWithError(isTlsHandshake(chunk) ? TLS_CLIENT : 'malformed frame', error)
@@ -196,11 +209,12 @@ export class ServerConnection {
 
   /** Copies a frame out of the reused memory of a chunk. */
   #copy(bytes: Buffer): Frame {
-    if (bytes.length < MIN_POOLED_BYTES) return { bytes: Buffer.from(bytes), release: null }
+    const receivedMs = this.lastActiveMs
+    if (bytes.length < MIN_POOLED_BYTES) return { bytes: Buffer.from(bytes), release: null, receivedMs }
     const lease = this.#buffers.lease()
     const copy = lease.take(bytes.length)
     bytes.copy(copy)
-    return { bytes: copy, release: lease.release }
+    return { bytes: copy, release: lease.release, receivedMs }
   }
 
   /**
@@ -242,7 +256,7 @@ export class ServerConnection {
    * The memory of a pipelined request can be reused after its response. The handlers of all other requests
    * may keep parts of a request for a longer time, so these requests are copied.
    */
-  #start({ bytes, release }: Frame): void {
+  #start({ bytes, release, receivedMs }: Frame): void {
     this.#counters.requests += 1
     const isPipelined = this.#processor.isPipelined(bytes)
     const request: RequestInFlight = { isPipelined, release: isPipelined ? release : null, response: null }
@@ -251,7 +265,7 @@ export class ServerConnection {
     if (isCopied) release()
     this.#inFlight.push(request)
     try {
-      const result = this.#processor.process(frame, this)
+      const result = this.#processor.process(frame, this, receivedMs)
       if (result instanceof Promise) this.#await(request, result)
       else this.#finish(request, result)
     } catch (error) {
@@ -292,13 +306,14 @@ export class ServerConnection {
     if (sentCount > 0) this.#inFlight = this.#inFlight.slice(sentCount)
   }
 
-  #send({ chunks, onSent }: Response): void {
+  #send({ chunks, onSent, onSending }: Response): void {
     if (chunks === null) {
       onSent?.()
       return
     }
     for (const chunk of chunks) this.#counters.bytesOut += chunk.length
     this.lastActiveMs = this.#clock.monotonicMs()
+    onSending?.(this.lastActiveMs)
     this.#connection.cork()
     this.#connection.write(chunks, onSent ?? undefined)
     this.#connection.uncork()

@@ -2,6 +2,7 @@
  * The listening sockets of a broker. An unsecured broker has one listener, `PLAINTEXT`. A secured broker has one or more
  * listeners for clients, and the listener `INTERNAL` for the other nodes and internal clients.
  */
+
 import type { KafkaRelease } from '../base/kafka-releases.ts'
 import type { Logger } from '../base/logger.ts'
 import { NetworkError } from '../base/network.ts'
@@ -22,6 +23,7 @@ import type { EndpointImage } from '../metadata/brokers.ts'
 import { Listener } from '../net/listener.ts'
 import type { AccessControl } from '../security/access-control.ts'
 import { clientSecurity, internalSasl } from './listener-security.ts'
+import type { NodeMBeans } from './node-mbeans.ts'
 import { RequestLoop } from './request-loop.ts'
 import { RequestQuotas } from './request-quotas.ts'
 import { readTlsIdentity, versionOfFiles } from './security-files.ts'
@@ -41,6 +43,7 @@ export interface BrokerListenersOptions {
   readonly settings: BrokerSecuritySettings
   readonly configs: () => BrokerConfigs
   readonly services: BrokerServices
+  readonly mbeans: NodeMBeans | undefined
   readonly release: KafkaRelease
   readonly ready: Promise<void>
   readonly onFatal: (error: unknown) => void
@@ -172,7 +175,19 @@ export class BrokerListeners {
     const logger = this.#options.logger.child('listener')
     const isInternal = settings.name === INTERNAL_LISTENER
     const { socketRequestMaxBytes, connectionsMaxIdleMs } = configs()
-    return new Listener(runtime, logger, {
+    const processor = new RequestLoop<BrokerServices>({
+      handlers: brokerTable,
+      listener: settings.name,
+      security: this.#securityOf(settings),
+      ...(isInternal ? {} : { quotas: new RequestQuotas(services.quotas, runtime.clock, services.image) }),
+      release,
+      services,
+      logger: this.#options.logger.child('requests'),
+      ready,
+      onFatal,
+      metrics: this.#options.mbeans?.requests,
+    })
+    const listener = new Listener(runtime, logger, {
       host,
       port: settings.port,
       maxRequestBytes: socketRequestMaxBytes,
@@ -186,18 +201,10 @@ export class BrokerListeners {
         isInternal ? 0 : services.quotas.connectionDelayMs(configs().maxConnectionsPerSecond),
       mayConnect: (address) => isInternal || services.quotas.mayConnect(address),
       tls: tls === null ? null : { ...tls, clientAuth: this.#options.settings.clientAuth },
-      processor: new RequestLoop<BrokerServices>({
-        handlers: brokerTable,
-        listener: settings.name,
-        security: this.#securityOf(settings),
-        ...(isInternal ? {} : { quotas: new RequestQuotas(services.quotas, runtime.clock, services.image) }),
-        release,
-        services,
-        logger: this.#options.logger.child('requests'),
-        ready,
-        onFatal,
-      }),
+      processor,
     })
+    this.#options.mbeans?.addListener(settings.name, listener, processor.authentications)
+    return listener
   }
 
   #securityOf(settings: ListenerSettings): SessionSecurity {

@@ -39,6 +39,7 @@ import { AuditLog } from './audit-log.ts'
 import { AutoTopics } from './auto-topics.ts'
 import { BrokerLifecycle } from './broker-lifecycle.ts'
 import { BrokerListeners } from './broker-listeners.ts'
+import { BROKER_STATE, registerBrokerMBeans } from './broker-mbeans.ts'
 import { TcpControllerChannel } from './controller-channel.ts'
 import { createAccessControl } from './listener-security.ts'
 import { findLogDirectory } from './log-directory.ts'
@@ -96,6 +97,7 @@ class BrokerNode implements RunningNode {
   readonly #listeners: BrokerListeners
   #lifecycle: BrokerLifecycle | null = null
   #hasAppliedChanges = false
+  #state: number = BROKER_STATE.starting
 
   constructor(runtime: Runtime, options: NodeOptions, logger: Logger) {
     if (options.controllers.length === 0)
@@ -231,6 +233,9 @@ class BrokerNode implements RunningNode {
       options.security,
       audit.add,
     )
+    const services = this.#services()
+    if (options.mbeans !== undefined)
+      registerBrokerMBeans(options.mbeans, services, { follower: this.#follower, state: () => this.#state })
     this.#listeners = new BrokerListeners({
       runtime,
       logger,
@@ -240,7 +245,8 @@ class BrokerNode implements RunningNode {
       access: this.#access,
       settings,
       configs: () => this.#broker,
-      services: this.#services(),
+      services,
+      mbeans: options.mbeans,
       release: options.release,
       ready: this.#ready.promise,
       onFatal: options.onFatal,
@@ -287,10 +293,12 @@ class BrokerNode implements RunningNode {
     await lifecycle.waitUntilUnfenced()
     await this.#waitFor(() => this.#follower.image.brokers.get(this.#options.nodeId)?.isFenced === false)
     this.#runInBackground(lifecycle.run())
+    this.#state = BROKER_STATE.running
     this.#ready.resolve()
   }
 
   async stop({ isControllerUp } = { isControllerUp: true }): Promise<void> {
+    this.#state = BROKER_STATE.pendingControlledShutdown
     if (!isControllerUp) this.#lifecycle?.stopWithoutController('the controller is down')
     else if (!this.#broker.isControlledShutdownEnabled)
       this.#lifecycle?.stopWithoutController('controlled.shutdown.enable is false')
@@ -351,8 +359,10 @@ class BrokerNode implements RunningNode {
     }
     if (changes.configResources.some(({ type }) => type === CONFIG_RESOURCE.BROKER))
       this.#applyBrokerConfigs()
-    for (const topic of changes.removedTopics.values())
+    for (const topic of changes.removedTopics.values()) {
       this.#configs.forget(CONFIG_RESOURCE.TOPIC, topic.name)
+      this.#replicas.metrics.topics.removeTopic(topic.name)
+    }
     this.#replicas.apply(changes)
   }
 

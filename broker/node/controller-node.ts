@@ -2,6 +2,7 @@
  * A node with the controller role: the metadata log, the controller, and the listener for brokers and other
  * controllers.
  */
+
 import { DisposableStack } from '../base/disposable.ts'
 import { NEWEST_RELEASE } from '../base/kafka-releases.ts'
 import type { Logger } from '../base/logger.ts'
@@ -22,6 +23,7 @@ import { DEFAULT_LOG_CONFIG } from '../log/log-types.ts'
 import { METADATA_TOPIC, METADATA_TOPIC_ID } from '../metadata/metadata-batches.ts'
 import { BrokerChannels } from '../net/broker-channels.ts'
 import { Listener } from '../net/listener.ts'
+import { registerControllerMBeans } from './controller-mbeans.ts'
 import { internalSasl } from './listener-security.ts'
 import { claimLogDirectory } from './log-directory.ts'
 import { newUuid } from './new-uuid.ts'
@@ -140,6 +142,20 @@ async function open(
         voter.nodeId === options.nodeId ? { ...voter, port: ownPort } : voter,
       ),
   })
+  const processor = new RequestLoop({
+    handlers: controllerTable,
+    listener: CONTROLLER_LISTENER,
+    security:
+      security === null
+        ? NO_SECURITY
+        : { ...NO_SECURITY, sasl: internalSasl(security, { clock: runtime.clock, logger }) },
+    release: NEWEST_RELEASE,
+    services,
+    logger: logger.child('requests'),
+    ready: Promise.resolve(),
+    onFatal: options.onFatal,
+    metrics: options.mbeans?.requests,
+  })
   const listener = new Listener(runtime, logger.child('listener'), {
     host: options.host,
     port: options.port,
@@ -152,20 +168,12 @@ async function open(
       security?.internal.protocol === 'SASL_SSL'
         ? { identity: readTlsIdentity(securitySettingsFrom(sources)), clientAuth: 'none' }
         : null,
-    processor: new RequestLoop({
-      handlers: controllerTable,
-      listener: CONTROLLER_LISTENER,
-      security:
-        security === null
-          ? NO_SECURITY
-          : { ...NO_SECURITY, sasl: internalSasl(security, { clock: runtime.clock, logger }) },
-      release: NEWEST_RELEASE,
-      services,
-      logger: logger.child('requests'),
-      ready: Promise.resolve(),
-      onFatal: options.onFatal,
-    }),
+    processor,
   })
+  if (options.mbeans !== undefined) {
+    options.mbeans.addListener(CONTROLLER_LISTENER, listener, processor.authentications)
+    registerControllerMBeans(options.mbeans, controller, runtime.clock)
+  }
   const port = await listener.open()
   ownPort = port
   resources.defer(() => listener.close())

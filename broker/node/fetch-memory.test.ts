@@ -17,6 +17,7 @@ import type { BrokerServices } from '../handlers/services.ts'
 import { Listener } from '../net/listener.ts'
 import { Partition } from '../replication/partition.ts'
 import { Purgatory } from '../replication/purgatory.ts'
+import { ReplicaMetrics } from '../replication/replica-metrics.ts'
 import { partitionImage } from '../testing/group-fixture.ts'
 import { openTestLog, TEST_TOPIC_ID } from '../testing/log-fixture.ts'
 import { standaloneServices } from '../testing/replica-fixture.ts'
@@ -84,6 +85,7 @@ async function serveFetch(partitions: readonly Partition[], pool: BufferPool) {
   const purgatory = new Purgatory(systemClock)
   const services = {
     replicas: {
+      metrics: new ReplicaMetrics(systemClock),
       get: (_topic: string, partition: number) => partitions[partition],
       wait: (
         operation: Parameters<Purgatory['wait']>[0],

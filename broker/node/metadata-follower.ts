@@ -59,6 +59,8 @@ export class MetadataFollower {
   readonly #replicaId: number
   readonly #leader: LeaderListener
   readonly #onChange: (changes: ImageChanges) => void
+  /** The time of the last applied record, and its age when it was applied. */
+  lastApplied = { timestampMs: 0, lagMs: 0 }
   #changes = new ImageChanges()
   #startEnd: number | null = null
   #stopped = new AbortController()
@@ -145,6 +147,9 @@ export class MetadataFollower {
       this.image.lastOffset = offset
       this.image.lastEpoch = epoch
     }
+    const timestampMs = records.at(-1)?.timestampMs
+    if (timestampMs !== undefined)
+      this.lastApplied = { timestampMs, lagMs: Math.max(0, this.#clock.nowMs() - timestampMs) }
     if (!this.isCaughtUp) return
     const changes = this.#changes
     this.#changes = new ImageChanges()

@@ -1,8 +1,10 @@
 /** The start options of a node, and the interface of a running node. */
+
 import type { KafkaRelease } from '../base/kafka-releases.ts'
 import type { QuorumLeadership } from '../cluster/control-messages.ts'
 import type { NodeSecurity } from '../cluster/node-security.ts'
 import type { KafkaError } from '../wire/kafka-error.ts'
+import type { NodeMBeans } from './node-mbeans.ts'
 
 /** A voter of the metadata quorum. */
 export interface ControllerAddress {
@@ -13,6 +15,8 @@ export interface ControllerAddress {
 
 /** The options of brokers and controllers. */
 export interface NodeOptions {
+  /** The node registers its MBeans here. Default: it has none. */
+  readonly mbeans?: NodeMBeans
   readonly nodeId: number
   readonly clusterId: string
   readonly host: string

@@ -3,6 +3,7 @@
  * also rejects unsupported versions. A malformed request closes the connection. A failed assertion crashes the
  * worker.
  */
+
 import { assert } from '../base/assert.ts'
 import { BufferPool } from '../base/buffer-pool.ts'
 import type { KafkaRelease } from '../base/kafka-releases.ts'
@@ -10,7 +11,9 @@ import { describeError, type Logger } from '../base/logger.ts'
 import { advertisedKeys } from '../handlers/18-api-versions.ts'
 import type { AnyHandler, HandlerTable, RequestContext } from '../handlers/handler.ts'
 import { Session, type SessionSecurity } from '../handlers/session.ts'
+import type { RequestMetrics } from '../metrics/request-metrics.ts'
 import type { FrameProcessor, Response, ServerConnection } from '../net/server-connection.ts'
+import type { SaslAuthentication } from '../security/sasl/authentication.ts'
 import type { AnyApiCodec } from '../wire/codec.ts'
 import { apiVersions } from '../wire/generated/api-versions.ts'
 import { saslAuthenticate } from '../wire/generated/sasl-authenticate.ts'
@@ -20,6 +23,7 @@ import { errorCode, KafkaError } from '../wire/kafka-error.ts'
 import { Reader } from '../wire/reader.ts'
 import { Writer } from '../wire/writer.ts'
 import type { MeasuredRequest, Measurement, RequestQuotas } from './request-quotas.ts'
+import { RequestTiming } from './request-timing.ts'
 
 /** Size of the smallest request: API key, version, correlation id. */
 const MIN_REQUEST_BYTES = 8
@@ -52,6 +56,16 @@ export interface RequestLoopOptions<Services> {
   readonly onFatal: (error: unknown) => void
   /** Memory for large responses. Default: a separate pool. */
   readonly buffers?: BufferPool
+  /** Default: requests are not measured. */
+  readonly metrics?: RequestMetrics | undefined
+}
+
+/** The results of the SASL authentications of a listener. */
+export interface AuthenticationCounts {
+  successful: number
+  failed: number
+  /** Connections that were closed because their session had expired (KIP-368). */
+  expired: number
 }
 
 /** A request in progress. */
@@ -60,10 +74,12 @@ interface RequestInProgress<Services> {
   readonly context: RequestContext<Services>
   readonly sizeBytes: number
   onSent: (() => void) | null
+  timing: RequestTiming | null
 }
 
 /** Processes the requests of one listener. */
 export class RequestLoop<Services> implements FrameProcessor {
+  readonly authentications: AuthenticationCounts = { successful: 0, failed: 0, expired: 0 }
   readonly #options: RequestLoopOptions<Services>
   readonly #buffers: BufferPool
   /** All responses use the same writer, because encoding is synchronous. */
@@ -81,8 +97,8 @@ export class RequestLoop<Services> implements FrameProcessor {
     return frame.length >= MIN_REQUEST_BYTES && frame.readInt16BE(0) === PRODUCE_KEY && this.#isReady
   }
 
-  process(frame: Buffer, connection: ServerConnection): Response | Promise<Response> {
-    if (!this.#isReady) return this.#options.ready.then(() => this.process(frame, connection))
+  process(frame: Buffer, connection: ServerConnection, receivedMs: number): Response | Promise<Response> {
+    if (!this.#isReady) return this.#options.ready.then(() => this.process(frame, connection, receivedMs))
     if (frame.length < MIN_REQUEST_BYTES)
       throw new KafkaError('INVALID_REQUEST', 'The request is shorter than its header')
     const reader = new Reader(frame)
@@ -93,12 +109,30 @@ export class RequestLoop<Services> implements FrameProcessor {
     }
     const session = this.#sessionOf(connection)
     if (session.authentication !== null && !KEYS_BEFORE_AUTHENTICATION.has(header.apiKey))
-      session.authentication.requireComplete()
+      this.#requireAuthenticated(session.authentication)
     const { min, max } = handler.versions
     if (header.apiVersion < min || header.apiVersion > max)
       return this.#respondToUnknownVersion(handler, header)
+    const call = this.#callOf(header, session, frame.length)
+    const { metrics } = this.#options
+    if (metrics !== undefined)
+      call.timing = new RequestTiming(metrics, handler.api, {
+        version: header.apiVersion,
+        sizeBytes: frame.length,
+        receivedMs,
+      })
     const request = handler.api.request.decode(reader, header.apiVersion)
-    return this.#handle(handler, request, this.#callOf(header, session, frame.length))
+    call.timing?.onDecoded(handler.api, request)
+    return this.#handle(handler, request, call)
+  }
+
+  #requireAuthenticated(authentication: SaslAuthentication): void {
+    try {
+      authentication.requireComplete()
+    } catch (error) {
+      if (authentication.identity !== null) this.authentications.expired += 1
+      throw error
+    }
   }
 
   #callOf(header: RequestHeader, session: Session, sizeBytes: number): RequestInProgress<Services> {
@@ -106,6 +140,7 @@ export class RequestLoop<Services> implements FrameProcessor {
       header,
       sizeBytes,
       onSent: null,
+      timing: null,
       context: {
         version: header.apiVersion,
         clientId: header.clientId ?? '',
@@ -135,14 +170,23 @@ export class RequestLoop<Services> implements FrameProcessor {
     call: RequestInProgress<Services>,
   ): Response | Promise<Response> {
     let measurement: Measurement | null = null
-    const respond = (response: unknown): Response => {
+    const { authentication } = call.context.session
+    const isLogin = handler.api.key === saslAuthenticate.key && authentication?.identity === null
+    const encode = (response: unknown): Response => {
       const chunks = response === null ? null : this.#encode(handler.api, call.header, response)
       const throttled = measurement === null ? null : this.#throttle(measurement, chunks, call)
       if (throttled === null || response === null) return { chunks, onSent: call.onSent }
       const limited = { ...(response as object), ...throttled } // every response is an object
       return { chunks: this.#encode(handler.api, call.header, limited), onSent: call.onSent }
     }
+    const respond = (response: unknown): Response => {
+      if (isLogin && authentication.identity !== null) this.authentications.successful += 1
+      if (isLogin && Reflect.get(Object(response), 'errorCode') > 0) this.authentications.failed += 1
+      const encoded = encode(response)
+      return call.timing?.complete(response, encoded) ?? encoded
+    }
     const recover = (error: unknown): Response => {
+      call.timing?.stopWaiting()
       if (!(error instanceof KafkaError)) {
         this.#options.onFatal(error)
         throw error
@@ -159,7 +203,9 @@ export class RequestLoop<Services> implements FrameProcessor {
       if (quotas?.isActive === true) measurement = quotas.begin(measuredRequest(handler.api, request, call))
       const response = handler.handle(request, call.context)
       measurement?.handled()
-      return response instanceof Promise ? response.then(respond).catch(recover) : respond(response)
+      if (!(response instanceof Promise)) return respond(response)
+      call.timing?.startWaiting()
+      return response.then(respond).catch(recover)
     } catch (error) {
       return recover(error)
     }

@@ -2,6 +2,7 @@
  * The thread or process of one node. It waits for a start message, starts the node with the real clock, network
  * and disk, and reports metrics. A failed assertion ends it, and the supervisor restarts it.
  */
+
 import { parentPort } from 'node:worker_threads'
 import { DiskError } from '../base/disk.ts'
 import { createLogger, describeError } from '../base/logger.ts'
@@ -22,8 +23,10 @@ import { startBrokerNode } from './broker-node.ts'
 import { startCombinedNode } from './combined-node.ts'
 import { startControllerNode } from './controller-node.ts'
 import { CuttableNetwork } from './cuttable-network.ts'
+import { openMetricsEndpoint, startOtlpPush } from './metrics-endpoint.ts'
 import { reportMetrics } from './metrics-reporter.ts'
 import { createNodeDisk } from './node-disk.ts'
+import { NodeMBeans } from './node-mbeans.ts'
 import { tcpNetwork } from './node-network.ts'
 import type { RunningNode } from './node-options.ts'
 import { createSlowDisk } from './slow-disk.ts'
@@ -85,6 +88,7 @@ async function start(message: StartMessage): Promise<void> {
     sink: (record) => send({ type: 'log', record }),
   })
   const launch = LAUNCHERS[message.role]
+  const mbeans = new NodeMBeans(systemClock, message)
   try {
     node = await launch(
       runtime,
@@ -100,6 +104,7 @@ async function start(message: StartMessage): Promise<void> {
         release: message.release,
         configs: new Map(Object.entries(message.configs)),
         security: message.security,
+        mbeans,
         onStorageLost: (error) => channel.end({ type: 'failed', code: 'STORAGE', message: error.message }, 1),
         onFatal: (error) => {
           logger.error('assertion failed: the node stops', { error: describeError(error) })
@@ -116,9 +121,16 @@ async function start(message: StartMessage): Promise<void> {
     channel.end({ type: 'failed', code, message: error.message }, 1)
     return
   }
+  const parts = { registry: mbeans.registry, clock: systemClock, logger: logger.child('metrics') }
+  const { port: metricsPort } = await openMetricsEndpoint(parts, message.metricsPort)
+  if (message.otlp !== undefined)
+    startOtlpPush(parts, message.otlp, {
+      'service.name': 'kafka',
+      'service.instance.id': String(message.nodeId),
+    })
   const durationMs = Math.round(systemClock.monotonicMs() - startedAtMs)
   logger.info('serving', { port: node.port, durationMs })
-  send({ type: 'ready', port: node.port, listenerPorts: node.listenerPorts, durationMs })
+  send({ type: 'ready', port: node.port, listenerPorts: node.listenerPorts, metricsPort, durationMs })
   stopMetrics = reportMetrics(systemClock, node.metricsSnapshot.bind(node), (metrics) =>
     send({ type: 'metrics', metrics }),
   )

@@ -31,6 +31,7 @@ export interface QuotaClient {
 interface Meter {
   readonly window: RateWindow
   lastUsedMs: number
+  throttleMs: number
 }
 
 /** A quota that applies to a client, and the key of the clients that share it. */
@@ -114,13 +115,30 @@ export class ClientQuotas {
     const { sum, windowMs } = meter.window.total(size)
     const allowed = (perSecond * windowMs) / SECOND_MS
     // After this time without values, the average is equal to the limit.
-    return sum <= allowed ? 0 : Math.round(((sum - allowed) / perSecond) * SECOND_MS)
+    meter.throttleMs = sum <= allowed ? 0 : Math.round(((sum - allowed) / perSecond) * SECOND_MS)
+    return meter.throttleMs
+  }
+
+  /** The rate and the last throttle time of each measured client. A name is empty if the quota does not depend on it. */
+  usage(name: ClientQuotaName) {
+    return [...this.#meters]
+      .filter(([key]) => key.startsWith(`${name} `))
+      .map(([key, { window, throttleMs }]) => {
+        const [user = '', clientId = ''] = key.slice(name.length + 1).split('\0')
+        const { sum, windowMs } = window.total(this.#size())
+        return {
+          user,
+          clientId,
+          perSecond: (sum * SECOND_MS) / windowMs,
+          throttleMs: sum === 0 ? 0 : throttleMs,
+        }
+      })
   }
 
   #meterOf(key: string): Meter {
     const nowMs = this.#clock.monotonicMs()
     const known = this.#meters.get(key)
-    const meter = known ?? { window: new RateWindow(this.#clock), lastUsedMs: nowMs }
+    const meter = known ?? { window: new RateWindow(this.#clock), lastUsedMs: nowMs, throttleMs: 0 }
     meter.lastUsedMs = nowMs
     this.#meters.delete(key)
     this.#meters.set(key, meter) // the map is sorted by last use

@@ -18,6 +18,7 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import type { Uuid } from '../wire/reader.ts'
 import { type FollowerFetch, Followers } from './followers.ts'
 import { WatchList } from './purgatory.ts'
+import type { ReplicaMetrics } from './replica-metrics.ts'
 
 /** Special timestamps in ListOffsets requests. */
 export const LATEST_TIMESTAMP = -1
@@ -65,6 +66,7 @@ export interface PartitionSettings {
 
 /** The broker services that a partition uses. */
 export interface PartitionServices {
+  readonly metrics?: ReplicaMetrics
   readonly clock: Clock
   /** replica.lag.time.max.ms */
   readonly lagTimeMs: () => number
@@ -78,6 +80,8 @@ const REJECTED_ISR_BACKOFF_MS = 200
 
 /** A replica on this broker. It is the leader or a follower. */
 export class Partition {
+  /** Records between this follower and the high watermark of the leader, at the last fetch. */
+  lagRecords = 0
   readonly topic: string
   readonly topicId: Uuid
   readonly partition: number
@@ -177,6 +181,8 @@ export class Partition {
     assert(image.leaderEpoch >= this.#image.leaderEpoch, 'the leader epoch never decreases')
     const wasLeaderInEpoch = this.isLeader && this.#image.leaderEpoch === image.leaderEpoch
     if (this.#proposal !== null && image.partitionEpoch > this.#proposal.partitionEpoch) this.#proposal = null
+    if (this.isLeader && image.leaderId === this.#brokerId)
+      this.#services.metrics?.countIsrChange(this.#image, image)
     this.#image = image
     if (!this.isLeader) {
       this.#proposal = null
@@ -251,7 +257,7 @@ export class Partition {
    */
   append(records: Buffer, options: { readonly acks: number; readonly origin: AppendOrigin }): AppendResult {
     this.checkLeadership()
-    if (options.acks === -1 && this.#image.inSyncReplicas.length < this.#effectiveMinInSync) {
+    if (options.acks === -1 && this.#image.inSyncReplicas.length < this.effectiveMinInSync) {
       throw new KafkaError(
         'NOT_ENOUGH_REPLICAS',
         `${this.#image.inSyncReplicas.length} in-sync replicas are less than min.insync.replicas=${this.#settings.minInSyncReplicas}`,
@@ -274,6 +280,12 @@ export class Partition {
     assert(!this.isLeader, 'this broker is a follower')
     if (records.length > 0) this.log.appendAsFollower(records)
     const end = this.log.logEndOffset
+    this.lagRecords = Math.max(0, leader.highWatermark - end)
+    this.#services.metrics?.countReplication(
+      'In',
+      records.length,
+      this.#image.addingReplicas.includes(this.#brokerId),
+    )
     const hasAdvanced = this.log.advanceHighWatermark(Math.min(leader.highWatermark, end))
     if (leader.logStartOffset > this.log.logStartOffset) {
       this.log.advanceLogStartOffset(Math.min(leader.logStartOffset, end))
@@ -318,6 +330,7 @@ export class Partition {
    * metadata log contains the change.
    */
   rejectIsr(proposal: IsrProposal): void {
+    this.#services.metrics?.failedIsrUpdates.mark()
     if (this.#proposal !== proposal) return
     this.#proposal = null
     this.#nextProposalMs = this.#services.clock.monotonicMs() + REJECTED_ISR_BACKOFF_MS
@@ -359,7 +372,7 @@ export class Partition {
     if (!this.isLeader || this.leaderEpoch !== leaderEpoch) return 'notLeader'
     if (this.syncState(lastOffset) === 'notSynced') return 'notSynced'
     if (this.highWatermark <= lastOffset) return 'waiting'
-    return this.maximalInSyncReplicas.length < this.#effectiveMinInSync ? 'tooFewReplicas' : 'committed'
+    return this.maximalInSyncReplicas.length < this.effectiveMinInSync ? 'tooFewReplicas' : 'committed'
   }
 
   /**
@@ -444,7 +457,7 @@ export class Partition {
     return this.log.logStartOffset
   }
 
-  get #effectiveMinInSync(): number {
+  get effectiveMinInSync(): number {
     return Math.min(this.#settings.minInSyncReplicas, this.#image.replicas.length)
   }
 
@@ -511,7 +524,7 @@ export class Partition {
    */
   #advanceHighWatermark(): boolean {
     const maximal = this.maximalInSyncReplicas
-    if (this.#image.inSyncReplicas.length < this.#effectiveMinInSync) return false
+    if (this.#image.inSyncReplicas.length < this.effectiveMinInSync) return false
     let highWatermark = this.log.acknowledgeableEnd
     for (const replica of this.#image.replicas) {
       if (replica === this.#brokerId) continue

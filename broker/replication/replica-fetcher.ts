@@ -5,12 +5,14 @@
  * Invariants: a partition is fetched from its log end offset, in the leader epoch of the metadata image; a
  * response for an older epoch, or for a removed partition, is ignored.
  */
+
 import { BufferPool } from '../base/buffer-pool.ts'
 import type { CancelTimer } from '../base/clock.ts'
 import { describeError, type Logger } from '../base/logger.ts'
 import { NetworkError } from '../base/network.ts'
 import type { Runtime } from '../base/runtime.ts'
 import { MIB, SECOND_MS } from '../base/units.ts'
+import { Meter } from '../metrics/meter.ts'
 import { ClientConnection } from '../net/client-connection.ts'
 import { type FetchResponse, type FetchResponsePartition, fetch } from '../wire/generated/fetch.ts'
 import { listOffsets } from '../wire/generated/list-offsets.ts'
@@ -89,6 +91,7 @@ interface FollowedPartition {
 
 /** Fetches partitions from one leader. */
 export class ReplicaFetcher {
+  readonly fetches: Meter
   readonly #options: ReplicaFetcherOptions
   readonly #followed = new Map<string, FollowedPartition>()
   readonly #session = new FollowerFetchSession()
@@ -103,6 +106,7 @@ export class ReplicaFetcher {
 
   constructor(options: ReplicaFetcherOptions) {
     this.#options = options
+    this.fetches = new Meter(options.runtime.clock)
     this.#run().catch(options.onFatal)
   }
 
@@ -236,6 +240,7 @@ export class ReplicaFetcher {
         signal: this.#stopped.signal,
       },
     )
+    this.fetches.mark()
     this.#session.recordResponse(response.sessionId)
     if (response.errorCode !== 0) {
       this.#session.reset()

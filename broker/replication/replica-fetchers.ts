@@ -22,6 +22,12 @@ export class ReplicaFetchers {
     this.#options = options
   }
 
+  /** Fetches per second of the slowest fetcher. 0 without fetchers. */
+  get minFetchRate(): number {
+    const rates = [...this.#byLeader.values()].map(({ fetches }) => fetches.rate)
+    return rates.length === 0 ? 0 : Math.min(...rates)
+  }
+
   /** Starts to fetch `partition` from the current leader, if there is one. */
   update(partition: Partition): void {
     const { leaderId, leaderEpoch } = partition.image

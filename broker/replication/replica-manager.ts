@@ -4,6 +4,7 @@
  * happens in the background. If a request uses a partition, the pending change of this partition is applied
  * first.
  */
+
 import { assert } from '../base/assert.ts'
 import { runInSlices } from '../base/background-work.ts'
 import type { CancelTimer, Clock } from '../base/clock.ts'
@@ -30,10 +31,11 @@ import { type BacklogItem, ImageBacklog } from './image-backlog.ts'
 import { IsrChanges } from './isr-changes.ts'
 import { type CommitState, Partition, type PartitionServices, type PartitionSettings } from './partition.ts'
 import { Purgatory, type WaitingOperation } from './purgatory.ts'
-import type { FetcherSettings } from './replica-fetcher.ts'
 import { ReplicaFetchers } from './replica-fetchers.ts'
+import { ReplicaMetrics } from './replica-metrics.ts'
 import { ReplicaMoves } from './replica-moves.ts'
-import { type QuotaLimits, ReplicationQuota } from './replication-quota.ts'
+import { ReplicationQuota } from './replication-quota.ts'
+import { quotaLimitsOf, type ReplicationSettings } from './replication-settings.ts'
 
 /** The topic settings that replicas use. */
 export interface TopicSettings {
@@ -45,17 +47,6 @@ export interface TopicSettings {
 
 /** All replicas of a topic, or a list of `partition:broker`. */
 type ThrottledReplicas = 'all' | ReadonlySet<string>
-
-/** Replication settings, named after Kafka's configs. */
-export interface ReplicationSettings extends FetcherSettings {
-  readonly replicaLagTimeMaxMs: number
-  readonly leaderThrottledRate: number
-  readonly followerThrottledRate: number
-  /** replica.alter.log.dirs.io.max.bytes.per.second */
-  readonly alterLogDirsRate: number
-  readonly replicationQuotaSampleCount: number
-  readonly replicationQuotaSampleMs: number
-}
 
 /** Minimum interval between two ISR checks. */
 const MIN_ISR_CHECK_MS = 100
@@ -109,6 +100,7 @@ interface OfflineReplica {
 
 /** Creates, updates and deletes the replicas of this broker. */
 export class ReplicaManager {
+  readonly metrics: ReplicaMetrics
   readonly brokerId: number
   readonly #clock: Clock
   readonly #logs: LogDirectories
@@ -191,7 +183,9 @@ export class ReplicaManager {
       },
       onFatal,
     })
+    this.metrics = new ReplicaMetrics(runtime.clock)
     this.#services = {
+      metrics: this.metrics,
       clock: runtime.clock,
       lagTimeMs: () => settings().replicaLagTimeMaxMs,
       brokerOf: (id) => image.brokers.get(id),
@@ -222,6 +216,14 @@ export class ReplicaManager {
 
   get waitingCount(): number {
     return this.#purgatory.waitingCount
+  }
+
+  get offlineCount(): number {
+    return this.#offline.size
+  }
+
+  get minFetchRate(): number {
+    return this.#fetchers.minFetchRate
   }
 
   /** All replicas of this broker. */
@@ -362,6 +364,7 @@ export class ReplicaManager {
     options: { readonly acks: number; readonly origin: AppendOrigin },
   ): AppendResult {
     const result = this.#appendAsLeader(partition, records, options)
+    this.metrics.countAppend(partition.topic, result)
     if (!result.isDuplicate) {
       this.recordsIn += result.lastOffset - result.firstOffset + 1
       this.#purgatory.wake(partition.watchers)
@@ -581,16 +584,5 @@ export class ReplicaManager {
 
   #isReplica(topic: TopicImage, partition: number): boolean {
     return topic.partitions[partition]?.replicas.includes(this.brokerId) ?? false
-  }
-}
-
-function quotaLimitsOf(
-  settings: ReplicationSettings,
-  rate: 'leaderThrottledRate' | 'followerThrottledRate' | 'alterLogDirsRate',
-): QuotaLimits {
-  return {
-    rate: settings[rate],
-    sampleCount: settings.replicationQuotaSampleCount,
-    sampleMs: settings.replicationQuotaSampleMs,
   }
 }

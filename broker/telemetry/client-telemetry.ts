@@ -1,7 +1,8 @@
 /**
  * Client metrics subscriptions (KIP-714). Decides which metrics each client instance must push and how often.
- * Validates the pushed metrics and discards them.
+ * Validates the pushed metrics and keeps the latest values of each client.
  */
+
 import type { Clock } from '../base/clock.ts'
 import { MIB } from '../base/units.ts'
 import {
@@ -15,6 +16,7 @@ import { compressionIdOf, compressionNameOf, decompress } from '../wire/compress
 import { crc32c } from '../wire/crc32c.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { type Uuid, ZERO_UUID } from '../wire/reader.ts'
+import { readOtlpValues } from './otlp-values.ts'
 
 /**
  * Maximum number of known client instances. The instance that was inactive for the longest time is removed
@@ -27,6 +29,9 @@ const MAX_INSTANCES = 16_384
  * expressions.
  */
 const MAX_MATCHED_CHARS = 256
+
+/** Maximum number of clients whose values are kept. The client with the oldest push is removed first. */
+const MAX_REPORTING_CLIENTS = 500
 
 /** Maximum size of a push after decompression, in bytes. */
 const MAX_DECOMPRESSED_BYTES = 16 * MIB
@@ -66,6 +71,12 @@ export interface TelemetryPush {
   readonly metrics: Buffer
 }
 
+interface ClientReport {
+  readonly clientId: string
+  readonly values: ReadonlyMap<string, number>
+  readonly expiresAtMs: number
+}
+
 interface ClientInstance {
   subscriptionId: number
   pushIntervalMs: number
@@ -93,6 +104,7 @@ export interface ClientTelemetryOptions {
 export class ClientTelemetry {
   readonly #options: ClientTelemetryOptions
   readonly #instances = new Map<Uuid, ClientInstance>()
+  readonly #reports = new Map<Uuid, ClientReport>()
 
   constructor(options: ClientTelemetryOptions) {
     this.#options = options
@@ -172,11 +184,28 @@ export class ClientTelemetry {
       throw new KafkaError('TELEMETRY_TOO_LARGE', `The push is too large: ${push.metrics.length} bytes`)
     }
     try {
-      decompress(compression, push.metrics, MAX_DECOMPRESSED_BYTES)
+      const values = readOtlpValues(decompress(compression, push.metrics, MAX_DECOMPRESSED_BYTES))
+      this.#reports.delete(id)
+      const clientId = client.clientId.slice(0, MAX_MATCHED_CHARS)
+      if (!push.terminating)
+        this.#reports.set(id, { clientId, values, expiresAtMs: nowMs + 3 * instance.pushIntervalMs })
+      const [oldestId = id] = this.#reports.keys()
+      if (this.#reports.size > MAX_REPORTING_CLIENTS) this.#reports.delete(oldestId)
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
       throw new KafkaError('INVALID_RECORD', 'The metrics cannot be decompressed', { cause: error })
     }
+  }
+
+  /** The last pushed values of each client. A client disappears after three push intervals without a push. */
+  latestValues() {
+    const nowMs = this.#options.clock.monotonicMs()
+    return [...this.#reports]
+      .filter(([, { expiresAtMs }]) => nowMs < expiresAtMs)
+      .map(
+        ([id, { clientId, values }]) =>
+          [{ 'client-id': clientId, 'client-instance-id': id }, values] as const,
+      )
   }
 
   #isDue(instance: ClientInstance, nowMs: number): boolean {

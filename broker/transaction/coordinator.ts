@@ -121,6 +121,11 @@ export class TransactionCoordinator implements LeadershipListener {
     this.#shards.stop()
   }
 
+  /** Measures how long the partitions take to load. */
+  get loadTimer() {
+    return this.#shards.loadTimer
+  }
+
   /**
    * Assigns a producer id and a new epoch to a transactional id, which fences earlier producers.
    * Rejects with KafkaError: CONCURRENT_TRANSACTIONS while an earlier transaction is ending, and others.

@@ -6,8 +6,11 @@
  * There is one request per coordinator at a time. New verifications wait for the next request. Source: Kafka's
  * AddPartitionsToTxnManager, and ReplicaManager for the retries.
  */
+
 import { type Clock, delay } from '../base/clock.ts'
 import type { VerificationGuard } from '../log/verification-states.ts'
+import { Timer } from '../metrics/histogram.ts'
+import { Meter } from '../metrics/meter.ts'
 import type { BrokerChannels } from '../net/broker-channels.ts'
 import { addPartitionsToTxn } from '../wire/generated/add-partitions-to-txn.ts'
 import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
@@ -90,6 +93,8 @@ export interface TransactionVerifierOptions {
 
 /** Verifies partitions of transactions with their coordinators. */
 export class TransactionVerifier {
+  readonly timer: Timer
+  readonly failures: Meter
   /** Keeps the order of requests while some of them wait for a verification. */
   readonly order = new RequestOrder()
   readonly #options: TransactionVerifierOptions
@@ -98,6 +103,8 @@ export class TransactionVerifier {
 
   constructor(options: TransactionVerifierOptions) {
     this.#options = options
+    this.timer = new Timer(options.clock)
+    this.failures = new Meter(options.clock)
   }
 
   /**
@@ -116,6 +123,7 @@ export class TransactionVerifier {
     first: readonly VerificationResult[],
   ): Promise<readonly VerificationResult[]> {
     const { retryBackoffMs, retryBackoffMaxMs } = this.#options.settings()
+    const stopTimer = this.timer.start()
     let results = await this.#verifyGuarded(request, first)
     let retryMs = Math.min(FIRST_RETRY_MS, retryBackoffMs)
     for (let waitedMs = 0; waitedMs < retryBackoffMaxMs && results.some(mustRetry); ) {
@@ -124,6 +132,8 @@ export class TransactionVerifier {
       retryMs = Math.min(2 * retryMs, retryBackoffMs)
       results = await this.#verifyGuarded(request, request.candidates.map(begin))
     }
+    stopTimer()
+    this.failures.mark(results.filter((result) => result instanceof KafkaError).length)
     return results
   }
 

@@ -1,0 +1,69 @@
+import type { Clock } from '../base/clock.ts'
+import type { ClusterImage } from '../metadata/cluster-image.ts'
+import { Timer } from '../metrics/histogram.ts'
+import { Meter } from '../metrics/meter.ts'
+import type { RaftVote } from '../raft/raft.ts'
+import type { MetadataRecord } from '../wire/metadata-record.ts'
+
+/** The measurements of a controller. `node/controller-mbeans.ts` has their names in Kafka. */
+export class ControllerMetrics {
+  startedCommandCount = 0
+  expiredSessionCount = 0
+  /** The age of the last record when it was applied. */
+  appliedLagMs = 0
+  readonly queue: Timer
+  readonly processing: Timer
+  readonly commits: Timer
+  readonly appendedRecords: Meter
+  readonly fetchedRecords: Meter
+  readonly uncleanElections: Meter
+
+  constructor(clock: Clock) {
+    this.queue = new Timer(clock)
+    this.processing = new Timer(clock)
+    this.commits = new Timer(clock)
+    this.appendedRecords = new Meter(clock)
+    this.fetchedRecords = new Meter(clock)
+    this.uncleanElections = new Meter(clock)
+  }
+
+  /** Counts the records of a command. The image does not contain them yet. */
+  countRecords(records: readonly MetadataRecord[], image: ClusterImage): void {
+    this.appendedRecords.mark(records.length)
+    for (const record of records) {
+      if (record.type !== 'PartitionChangeRecord' || record.leader < 0) continue
+      const before = image.topics.getById(record.topicId)?.partitions[record.partitionId]
+      if (before === undefined) continue
+      const cleanLeaders = [
+        ...before.inSyncReplicas,
+        ...before.eligibleLeaderReplicas,
+        ...before.addingReplicas,
+      ]
+      if (!cleanLeaders.includes(record.leader)) this.uncleanElections.mark()
+    }
+  }
+}
+
+/** The elections that a voter has seen. */
+export class ElectionMetrics {
+  votedId: number | null = null
+  leaderCount = 0
+  readonly timer: Timer
+  #endElection: (() => void) | null = null
+  #leaderEpoch = -1
+
+  constructor(clock: Clock) {
+    this.timer = new Timer(clock)
+  }
+
+  onVoteChanged({ epoch, leaderId, votedFor }: RaftVote): void {
+    this.votedId = votedFor
+    if (leaderId === null) this.#endElection ??= this.timer.start()
+    else if (epoch > this.#leaderEpoch) {
+      this.#leaderEpoch = epoch
+      this.leaderCount += 1
+      this.#endElection?.()
+      this.#endElection = null
+    }
+  }
+}

@@ -1,0 +1,30 @@
+import type { TopicMeterName, TopicMetrics } from '../../metrics/topic-metrics.ts'
+import type { KafkaError } from '../../wire/kafka-error.ts'
+import { recordErrorsOf } from './record-errors.ts'
+
+/** Errors that Kafka expects. It does not count them as failed requests. */
+const EXPECTED = /^(NOT_LEADER|UNKNOWN_TOPIC|CORRUPT_MESSAGE|KAFKA_STORAGE)|TOO_LARGE|AUTHORIZATION/
+
+/** These causes have the same error codes. Only their messages differ. */
+const CAUSES: readonly (readonly [RegExp, TopicMeterName])[] = [
+  [/needs a key/, 'NoKeyCompactedTopicRecords'],
+  [/magic|message format/, 'InvalidMagicNumberRecords'],
+  [/checksum/, 'InvalidMessageCrcRecords'],
+  [/offset|sequence/i, 'InvalidOffsetOrSequenceRecords'],
+]
+
+/** Counts a batch that was not appended. `topic` is null if the topic does not exist. */
+export function countRejectedBatch(
+  error: KafkaError,
+  { topic, sizeBytes }: { readonly topic: string | null; readonly sizeBytes: number },
+  metrics: TopicMetrics,
+): void {
+  const { errorName } = error
+  metrics.mark('TotalProduceRequests', topic)
+  if (errorName === 'MESSAGE_TOO_LARGE') metrics.mark('BytesRejected', topic, sizeBytes)
+  if (!EXPECTED.test(errorName)) metrics.mark('FailedProduceRequests', topic)
+  if (errorName !== 'INVALID_RECORD' && errorName !== 'CORRUPT_MESSAGE') return
+  const message = recordErrorsOf(error)[0]?.batchIndexErrorMessage ?? error.message
+  const cause = CAUSES.find(([pattern]) => pattern.test(message))
+  if (cause !== undefined) metrics.mark(cause[1], topic)
+}

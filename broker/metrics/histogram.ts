@@ -1,0 +1,113 @@
+/**
+ * The distribution of a value. Kafka keeps a random sample of 1,028 values. Loupe counts all values in logarithmic
+ * buckets, because this is faster. A percentile differs from the exact one by at most 3.2 %.
+ */
+import type { Clock } from '../base/clock.ts'
+import { SECOND_MS } from '../base/units.ts'
+import { Meter } from './meter.ts'
+
+/** A bucket is the exponent and the first four fraction bits of a 32-bit float. Buckets cover 2^-10 to 2^32. */
+const SHIFT = 19
+const FIRST_BUCKET = (127 - 10) * 16
+const BUCKET_COUNT = 42 * 16
+const asFloat = new Float32Array(1)
+const asBits = new Int32Array(asFloat.buffer)
+
+/** Old values lose weight as in Kafka, so percentiles describe about the last five minutes. */
+const DECAY_PER_MS = 0.015 / SECOND_MS
+const DECAY_INTERVAL_MS = 5 * SECOND_MS
+
+const PERCENTILES = ['50', '75', '95', '98', '99', '999'].map((digits) => ({
+  name: `${digits}thPercentile`,
+  share: Number(`0.${digits}`),
+}))
+
+/** Count, minimum, maximum and mean include all values since the start. */
+export class Histogram {
+  readonly #weights = new Float64Array(BUCKET_COUNT)
+  #count = 0
+  #sum = 0
+  #sumOfSquares = 0
+  #min = Number.POSITIVE_INFINITY
+  #max = 0
+  #decayedAtMs = 0
+
+  /** `value` is at least 0. `nowMs` is monotonic. */
+  record(value: number, nowMs: number): void {
+    if (nowMs - this.#decayedAtMs >= DECAY_INTERVAL_MS) this.#decay(nowMs)
+    asFloat[0] = value
+    const bucket = Math.max(0, Math.min(BUCKET_COUNT - 1, ((asBits[0] ?? 0) >> SHIFT) - FIRST_BUCKET))
+    this.#weights[bucket] = (this.#weights[bucket] ?? 0) + 1
+    this.#count += 1
+    this.#sum += value
+    this.#sumOfSquares += value * value
+    if (value < this.#min) this.#min = value
+    if (value > this.#max) this.#max = value
+  }
+
+  get mean(): number {
+    return this.#sum / Math.max(1, this.#count)
+  }
+
+  /** The attributes `NAME-avg` and `NAME-max`. */
+  averageAndMax(name: string): Record<string, number> {
+    return { [`${name}-avg`]: this.mean, [`${name}-max`]: this.#max }
+  }
+
+  /** The attributes of the MBean. */
+  attributes(): Record<string, number> {
+    const min = Math.min(this.#min, this.#max)
+    const variance = (this.#sumOfSquares - this.#sum * this.mean) / Math.max(1, this.#count - 1)
+    const attributes: Record<string, number> = {
+      Count: this.#count,
+      Min: min,
+      Max: this.#max,
+      Mean: this.mean,
+      StdDev: Math.sqrt(Math.max(0, variance)),
+    }
+    let total = 0
+    for (let index = 0; index < BUCKET_COUNT; index += 1) total += this.#weights[index] ?? 0
+    let bucket = -1
+    let weight = 0
+    for (const { name, share } of PERCENTILES) {
+      while (weight < total * share && bucket < BUCKET_COUNT - 1) weight += this.#weights[++bucket] ?? 0
+      asBits[0] = (bucket + FIRST_BUCKET + 0.5) * 2 ** SHIFT
+      attributes[name] = bucket <= 0 ? min : Math.max(min, Math.min(this.#max, asFloat[0] ?? 0))
+    }
+    return attributes
+  }
+
+  #decay(nowMs: number): void {
+    const factor = Math.exp((this.#decayedAtMs - nowMs) * DECAY_PER_MS)
+    for (let index = 0; index < BUCKET_COUNT; index += 1)
+      this.#weights[index] = (this.#weights[index] ?? 0) * factor
+    this.#decayedAtMs = nowMs
+  }
+}
+
+/** The rate and the duration of an operation. */
+export class Timer {
+  readonly durations = new Histogram()
+  readonly #calls: Meter
+  readonly #clock: Pick<Clock, 'monotonicMs'>
+
+  constructor(clock: Pick<Clock, 'monotonicMs'>) {
+    this.#clock = clock
+    this.#calls = new Meter(clock)
+  }
+
+  /** Returns a function that ends the measurement. */
+  start(): () => void {
+    const startedAtMs = this.#clock.monotonicMs()
+    return () => {
+      const nowMs = this.#clock.monotonicMs()
+      this.#calls.mark(1, nowMs)
+      this.durations.record(nowMs - startedAtMs, nowMs)
+    }
+  }
+
+  /** The attributes of the MBean. */
+  attributes() {
+    return { ...this.#calls.attributes('calls'), ...this.durations.attributes(), LatencyUnit: 'MILLISECONDS' }
+  }
+}

@@ -1,0 +1,128 @@
+/** The read-only operations of the Jolokia protocol: read, search, list and version. */
+import { ALL_MBEANS, type Attributes, type MBeanRegistry } from './mbean-registry.ts'
+import { formatObjectName, type NamePattern, parseObjectName } from './object-name.ts'
+
+const ERRORS = {
+  invalid: { status: 400, error_type: 'java.lang.IllegalArgumentException' },
+  noMBean: { status: 404, error_type: 'javax.management.InstanceNotFoundException' },
+  noAttribute: { status: 404, error_type: 'javax.management.AttributeNotFoundException' },
+} as const
+
+class JolokiaError extends Error {
+  readonly kind: keyof typeof ERRORS
+
+  constructor(kind: keyof typeof ERRORS, message: string) {
+    super(message)
+    this.kind = kind
+  }
+}
+
+interface Context {
+  readonly registry: MBeanRegistry
+  readonly signal: AbortSignal
+  readonly nowMs: number
+}
+
+/** Converts the path of a GET request, for example `read/java.lang:type=Memory/HeapMemoryUsage/used`. */
+export function jolokiaRequestOf(path: string): object {
+  const [type = 'version', ...segments] = segmentsOf(path)
+  if (type === 'list') return { type, path: path.slice('list/'.length) }
+  const [mbean, attribute, ...inner] = segments
+  return {
+    type,
+    mbean,
+    attribute: attribute?.includes(',') ? attribute.split(',') : attribute,
+    path: inner.length === 0 ? undefined : inner.join('/'),
+  }
+}
+
+/** Returns the response to one request. As in Jolokia, an error is a response with a `status` other than 200. */
+export async function respondToJolokia(request: unknown, context: Context): Promise<object> {
+  const fields: Record<string, unknown> = Object(request)
+  const text = (name: string) => (typeof fields[name] === 'string' ? fields[name] : undefined)
+  const attribute = Array.isArray(fields['attribute'])
+    ? fields['attribute'].filter((name) => typeof name === 'string')
+    : text('attribute')
+  const parsed = { type: text('type')?.toLowerCase(), mbean: text('mbean'), attribute, path: text('path') }
+  try {
+    const value = segmentsOf(parsed.path ?? '').reduce(partOf, await run(parsed, context))
+    return { request: parsed, value, timestamp: Math.floor(context.nowMs / 1_000), status: 200 }
+  } catch (error) {
+    if (!(error instanceof JolokiaError)) throw error
+    return { request: parsed, ...ERRORS[error.kind], error: error.message }
+  }
+}
+
+interface Request {
+  readonly type: string | undefined
+  readonly mbean: string | undefined
+  readonly attribute: string | readonly string[] | undefined
+}
+
+async function run(request: Request, context: Context): Promise<unknown> {
+  if (request.type === 'version') return { agent: 'loupe', protocol: '7.2', info: {} }
+  if (request.type === 'list') return list(context)
+  if (request.type === 'read') return read(request, context)
+  if (request.type !== 'search')
+    throw new JolokiaError('invalid', 'The type must be read, search, list or version.')
+  const names: string[] = []
+  await context.registry.visit(patternOf(request), context.signal, (mbean) =>
+    names.push(formatObjectName(mbean)),
+  )
+  return names
+}
+
+async function read(request: Request, { registry, signal }: Context): Promise<unknown> {
+  const { attribute = [], mbean: name = '' } = request
+  const wanted = new Set([attribute].flat())
+  const found = new Map<string, Attributes>()
+  await registry.visit(patternOf(request), signal, (mbean) => {
+    const entries = Object.entries(mbean.read()).filter(([key]) => wanted.size === 0 || wanted.has(key))
+    found.set(formatObjectName(mbean), Object.fromEntries(entries))
+  })
+  const [first] = found.values()
+  if (first === undefined) throw new JolokiaError('noMBean', `No MBean matches ${name}.`)
+  if (/(?<!\\)[*?]/.test(name))
+    return Object.fromEntries([...found].filter(([, values]) => Object.keys(values).length > 0))
+  const values = [...wanted].map((key) => partOf(first, key))
+  return typeof attribute === 'string' ? values[0] : first
+}
+
+async function list({ registry, signal }: Context): Promise<object> {
+  const domains: Record<string, Record<string, object>> = {}
+  await registry.visit(ALL_MBEANS, signal, (mbean) => {
+    const attributes = Object.entries(mbean.read()).map(([name, value]) => [
+      name,
+      { type: javaTypeOf(value), rw: false, desc: name },
+    ])
+    const domain = domains[mbean.domain] ?? {}
+    domain[formatObjectName(mbean).slice(mbean.domain.length + 1)] = {
+      attr: Object.fromEntries(attributes),
+      desc: '',
+    }
+    domains[mbean.domain] = domain
+  })
+  return domains
+}
+
+function javaTypeOf(value: Attributes[string]): string {
+  if (typeof value === 'object') return 'javax.management.openmbean.CompositeData'
+  return typeof value === 'number' ? 'double' : 'java.lang.String'
+}
+
+function patternOf({ mbean = '' }: Request): NamePattern {
+  const pattern = parseObjectName(mbean)
+  if (pattern === null)
+    throw new JolokiaError('invalid', 'The name of the MBean is invalid. Use domain:key=value.')
+  return pattern
+}
+
+function partOf(value: unknown, key: string): unknown {
+  if (typeof value === 'object' && value !== null && Object.hasOwn(value, key)) return Reflect.get(value, key)
+  throw new JolokiaError('noAttribute', `${key} does not exist.`)
+}
+
+/** In a path, `!` escapes the next character. */
+function segmentsOf(path: string): string[] {
+  return (path.match(/(?:!.|[^/!])+/g) ?? []).map((segment) => segment.replace(/!(.)/g, '$1'))
+}

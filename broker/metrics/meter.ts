@@ -1,0 +1,61 @@
+/** Counts events and calculates their rates, like the meters of Yammer Metrics in Kafka. */
+import type { Clock } from '../base/clock.ts'
+import { SECOND_MS } from '../base/units.ts'
+
+/** The moving averages change at this interval. */
+const TICK_S = 5
+const WINDOWS_S = [60, 300, 900] as const
+
+/** A meter has no timer. It updates its averages when it is used, so an idle meter costs nothing. */
+export class Meter {
+  count = 0
+  readonly #clock: Pick<Clock, 'monotonicMs'>
+  readonly #startMs: number
+  #nextTickMs: number
+  #countAtTick = 0
+  #rates: readonly number[] = []
+
+  constructor(clock: Pick<Clock, 'monotonicMs'>) {
+    this.#clock = clock
+    this.#startMs = clock.monotonicMs()
+    this.#nextTickMs = this.#startMs + TICK_S * SECOND_MS
+  }
+
+  /** Pass `nowMs` if you have it: reading the clock is the slowest part. */
+  mark(count = 1, nowMs = this.#clock.monotonicMs()): void {
+    if (nowMs >= this.#nextTickMs) this.#tick(nowMs)
+    this.count += count
+  }
+
+  /** Events per second, as a moving average of one minute. */
+  get rate(): number {
+    this.mark(0)
+    return this.#rates[0] ?? 0
+  }
+
+  /** The attributes of the MBean. `eventType` is a plural, for example `bytes`. */
+  attributes(eventType: string, rateUnit: 'SECONDS' | 'NANOSECONDS' = 'SECONDS') {
+    const scale = rateUnit === 'SECONDS' ? 1 : 1e-9
+    const seconds = (this.#clock.monotonicMs() - this.#startMs) / SECOND_MS
+    return {
+      Count: this.count,
+      MeanRate: seconds > 0 ? (this.count / seconds) * scale : 0,
+      OneMinuteRate: this.rate * scale,
+      FiveMinuteRate: (this.#rates[1] ?? 0) * scale,
+      FifteenMinuteRate: (this.#rates[2] ?? 0) * scale,
+      EventType: eventType,
+      RateUnit: rateUnit,
+    }
+  }
+
+  #tick(nowMs: number): void {
+    const idleTicks = Math.floor((nowMs - this.#nextTickMs) / (TICK_S * SECOND_MS))
+    const latest = (this.count - this.#countAtTick) / TICK_S
+    this.#rates = WINDOWS_S.map((windowS, index) => {
+      const decay = Math.exp(-TICK_S / windowS)
+      return ((this.#rates[index] ?? latest) * decay + latest * (1 - decay)) * decay ** idleTicks
+    })
+    this.#countAtTick = this.count
+    this.#nextTickMs += (idleTicks + 1) * TICK_S * SECOND_MS
+  }
+}

@@ -1,0 +1,108 @@
+import { describe, expect, it } from 'vitest'
+import { ManualClock } from '../base/clock.ts'
+import { Histogram } from './histogram.ts'
+import { jolokiaRequestOf, respondToJolokia } from './jolokia.ts'
+import { MBeanRegistry } from './mbean-registry.ts'
+import { Meter } from './meter.ts'
+import { formatObjectName, parseObjectName } from './object-name.ts'
+import { prometheusText } from './prometheus.ts'
+
+const { signal } = new AbortController()
+
+function exampleRegistry() {
+  const registry = new MBeanRegistry(new ManualClock())
+  registry.addEach(
+    'kafka.server:type=T,name=BytesPerSec',
+    () => [
+      [{}, 3],
+      [{ 'client-id': 'a"\n' }, 2],
+    ],
+    (Count) => ({ Count, MeanRate: 1 }),
+  )
+  registry.add('java.lang:type=Memory', () => ({ HeapMemoryUsage: { used: 7 } }))
+  return registry
+}
+
+describe('a meter', () => {
+  it('reports a steady rate, which decays without events', () => {
+    const clock = new ManualClock()
+    const meter = new Meter(clock)
+    for (let second = 0; second < 60; second += 1) {
+      meter.mark(100)
+      clock.advance(1_000)
+    }
+    expect(meter.rate).toBeCloseTo(100)
+    clock.advance(60_000)
+    expect(meter.attributes('bytes')).toMatchObject({
+      Count: 6_000,
+      MeanRate: 50,
+      OneMinuteRate: expect.closeTo(100 / Math.E),
+    })
+  })
+})
+
+describe('a histogram', () => {
+  it.each([0.01, 1, 1_000])('has percentiles within 3.2 percent for multiples of %d', (step) => {
+    const histogram = new Histogram()
+    for (let index = 1; index <= 1_000; index += 1) histogram.record(index * step, 0)
+    for (const [name, exact] of [
+      ['50', 500],
+      ['95', 950],
+      ['999', 999],
+    ] as const)
+      expect(
+        Math.abs((histogram.attributes()[`${name}thPercentile`] ?? 0) / (exact * step) - 1),
+      ).toBeLessThan(0.032)
+  })
+
+  it('forgets old values in percentiles, but not in the maximum', () => {
+    const histogram = new Histogram()
+    expect(new Set(Object.values(histogram.attributes()))).toEqual(new Set([0]))
+    histogram.record(900, 0)
+    histogram.record(0, 600_000)
+    expect(histogram.attributes()).toMatchObject({ Max: 900, '99thPercentile': 0 })
+  })
+})
+
+describe('the formats', () => {
+  const get = (path: string) =>
+    respondToJolokia(jolokiaRequestOf(path), { registry: exampleRegistry(), signal, nowMs: 0 })
+
+  it('quotes special characters in a name', () => {
+    const name = { domain: 'd', properties: { id: 'a,b="c"*\\\n' } }
+    expect(parseObjectName(formatObjectName(name))).toMatchObject(name)
+  })
+
+  it('writes Prometheus text with escaped labels', async () => {
+    let text = ''
+    for await (const part of prometheusText(exampleRegistry(), signal)) text += part
+    expect(text.split('\n')).toEqual([
+      '# TYPE kafka_server_t_bytes_total counter',
+      'kafka_server_t_bytes_total 3',
+      'kafka_server_t_bytes_total{client_id="a\\"\\n"} 2',
+      '# TYPE jvm_memory_used_bytes gauge',
+      'jvm_memory_used_bytes{area="heap"} 7',
+      '',
+    ])
+  })
+
+  it.each([
+    ['read/kafka.server:name=BytesPerSec,type=T/Count', 3],
+    ['read/java.lang:type=Memory/HeapMemoryUsage/used', 7],
+    ['read/kafka.*:type=T,name=B?t*/Count', { 'kafka.server:name=BytesPerSec,type=T': { Count: 3 } }],
+    ['search/java.lang:*', ['java.lang:type=Memory']],
+    ['list/java.lang/type=Memory/attr/HeapMemoryUsage/rw', false],
+  ])('responds to %s', async (path, value) => {
+    expect(await get(path)).toHaveProperty('value', value)
+  })
+
+  it.each([
+    ['read/nonsense', 400],
+    ['exec/a:b=c/gc', 400],
+    ['read/a:b=c', 404],
+    ['read/java.lang:type=Memory/__proto__', 404],
+    [`read/${'*'.repeat(60)}x:*`, 404],
+  ])('rejects %s', async (path, status) => {
+    expect(await get(path)).toMatchObject({ status })
+  })
+})

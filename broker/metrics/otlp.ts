@@ -1,0 +1,41 @@
+/** Converts the metrics of a node to the JSON encoding of OTLP/HTTP. The names are those of Prometheus. */
+import type { MBeanRegistry } from './mbean-registry.ts'
+import type { Properties } from './object-name.ts'
+import { collectSamples, isCounter } from './prometheus.ts'
+
+const CUMULATIVE = 2
+
+/** Returns an `ExportMetricsServiceRequest`. */
+export async function otlpRequest(
+  registry: MBeanRegistry,
+  options: {
+    readonly resource: Properties
+    readonly startMs: number
+    readonly nowMs: number
+    readonly signal: AbortSignal
+  },
+): Promise<object> {
+  const times = { startTimeUnixNano: `${options.startMs}000000`, timeUnixNano: `${options.nowMs}000000` }
+  const byName = await collectSamples(registry, options.signal, ({ labels, value }) => ({
+    attributes: attributesOf(labels),
+    asDouble: value,
+    ...times,
+  }))
+  const metrics = [...byName].map(([name, dataPoints]) =>
+    isCounter(name)
+      ? { name, sum: { dataPoints, isMonotonic: true, aggregationTemporality: CUMULATIVE } }
+      : { name, gauge: { dataPoints } },
+  )
+  return {
+    resourceMetrics: [
+      {
+        resource: { attributes: attributesOf(options.resource) },
+        scopeMetrics: [{ scope: { name: 'loupe' }, metrics }],
+      },
+    ],
+  }
+}
+
+function attributesOf(labels: Properties) {
+  return Object.entries(labels).map(([key, stringValue]) => ({ key, value: { stringValue } }))
+}

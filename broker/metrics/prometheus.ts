@@ -1,0 +1,99 @@
+/** Converts MBeans to Prometheus samples. The names follow the example rules of jmx_exporter for Kafka. */
+import { ALL_MBEANS, type MBeanRegistry } from './mbean-registry.ts'
+import type { ObjectName, Properties } from './object-name.ts'
+
+/** The name and labels of an attribute in Prometheus. */
+export interface PrometheusSeries {
+  readonly name: string
+  readonly labels: Properties
+  readonly scale?: number
+}
+
+/** A series and its current value. */
+export interface PrometheusSample extends PrometheusSeries {
+  readonly value: number
+}
+
+/** Returns null if jmx_exporter omits the attribute. A part of composite data is written as `HeapMemoryUsage.used`. */
+export function prometheusSeriesOf(
+  { domain, properties }: ObjectName,
+  attribute: string,
+): PrometheusSeries | null {
+  const { type = '', name, ...others } = properties
+  if (domain === 'java.lang') return jvmSeriesOf(name ?? '', attribute)
+  const labels = Object.fromEntries(Object.entries(others).map(([key, value]) => [safeName(key), value]))
+  const series = (suffix: string, more: Properties = {}) => ({
+    name: safeName(`${domain}_${type}_${suffix}`).toLowerCase(),
+    labels: { ...labels, ...more },
+  })
+  if (name === undefined) return series(attribute)
+  if (attribute === 'Value') return series(name)
+  if (attribute === 'Count')
+    return series(name.endsWith('PerSec') ? name.replace(/PerSec$/, '_total') : `${name}_count`)
+  if (attribute === 'MeanRate' && name.endsWith('Percent'))
+    return series(name.replace(/Percent$/, '_percent'))
+  return attribute.endsWith('thPercentile')
+    ? series(name, { quantile: `0.${Number.parseInt(attribute, 10)}` })
+    : null
+}
+
+function jvmSeriesOf(gc: string, attribute: string): PrometheusSeries | null {
+  if (attribute === 'CollectionCount') return { name: 'jvm_gc_collection_seconds_count', labels: { gc } }
+  if (attribute === 'CollectionTime')
+    return { name: 'jvm_gc_collection_seconds_sum', labels: { gc }, scale: 0.001 }
+  if (attribute === 'StartTime') return { name: 'process_start_time_seconds', labels: {}, scale: 0.001 }
+  const [, area, part] = /^(\w+)MemoryUsage\.(\w+)$/.exec(attribute) ?? []
+  return area === undefined
+    ? null
+    : { name: `jvm_memory_${part}_bytes`, labels: { area: area.toLowerCase() } }
+}
+
+function safeName(text: string): string {
+  return text.replace(/[\W_]+/g, '_')
+}
+
+/** Returns the attributes with composite data as `Attribute.part`. */
+export function flatAttributes(attributes: object): [string, unknown][] {
+  return Object.entries(attributes).flatMap(([name, value]: [string, unknown]): [string, unknown][] =>
+    typeof value === 'object' && value !== null && !Array.isArray(value)
+      ? Object.entries(value).map(([part, inner]) => [`${name}.${part}`, inner])
+      : [[name, value]],
+  )
+}
+
+/** Converts all samples of a node, and groups the results by the name of the sample. */
+export async function collectSamples<T>(
+  registry: MBeanRegistry,
+  signal: AbortSignal,
+  convert: (sample: PrometheusSample) => T,
+): Promise<ReadonlyMap<string, readonly T[]>> {
+  const byName = new Map<string, T[]>()
+  await registry.visit(ALL_MBEANS, signal, (mbean) => {
+    for (const [attribute, value] of flatAttributes(mbean.read())) {
+      if (typeof value !== 'number' || !Number.isFinite(value)) continue
+      const series = prometheusSeriesOf(mbean, attribute)
+      if (series === null) continue
+      const samples = byName.get(series.name) ?? []
+      samples.push(convert({ ...series, value: value * (series.scale ?? 1) }))
+      byName.set(series.name, samples)
+    }
+  })
+  return byName
+}
+
+/** Returns true if the series with this name never decreases while the node runs. */
+export function isCounter(name: string): boolean {
+  return name.endsWith('_total')
+}
+
+/** Yields the text format 0.0.4. */
+export async function* prometheusText(registry: MBeanRegistry, signal: AbortSignal): AsyncGenerator<string> {
+  const byName = await collectSamples(registry, signal, ({ name, labels, value }) => {
+    const pairs = Object.entries(labels).map(
+      ([key, text]) => `${key}="${text.replace(/["\\]/g, '\\$&').replaceAll('\n', '\\n')}"`,
+    )
+    return `${name}${pairs.length === 0 ? '' : `{${pairs.join(',')}}`} ${value}\n`
+  })
+  for (const [name, lines] of byName)
+    yield `# TYPE ${name} ${isCounter(name) ? 'counter' : 'gauge'}\n${lines.join('')}`
+}

@@ -1,0 +1,103 @@
+/** Serves the MBeans of a node on 127.0.0.1 for Prometheus and Jolokia clients, and pushes them with OTLP. */
+import type { Clock } from '../base/clock.ts'
+import { describeError, type Logger } from '../base/logger.ts'
+import { SECOND_MS } from '../base/units.ts'
+import { HttpError } from '../http/http-error.ts'
+import { jsonReply } from '../http/http-reply.ts'
+import type { HttpRoute } from '../http/http-routes.ts'
+import { type HttpServer, openHttpServer } from '../http/http-server.ts'
+import { jolokiaRequestOf, respondToJolokia } from '../metrics/jolokia.ts'
+import type { MBeanRegistry } from '../metrics/mbean-registry.ts'
+import type { Properties } from '../metrics/object-name.ts'
+import { otlpRequest } from '../metrics/otlp.ts'
+import { prometheusText } from '../metrics/prometheus.ts'
+
+const MAX_BULK_REQUESTS = 500
+const MAX_CONNECTIONS = 16
+const PUSH_INTERVAL_MS = 15 * SECOND_MS
+
+interface EndpointParts {
+  readonly registry: MBeanRegistry
+  readonly clock: Clock
+  readonly logger: Logger
+}
+
+/** Opens `port`. Selects a free port if `port` is 0 or in use. */
+export function openMetricsEndpoint(
+  { registry, clock, logger }: EndpointParts,
+  port: number,
+): Promise<HttpServer> {
+  const respond = (request: unknown, signal: AbortSignal) =>
+    respondToJolokia(request, { registry, signal, nowMs: clock.nowMs() })
+  /** Streams the responses, so that only one of them is in memory. */
+  async function* respondToAll(requests: readonly unknown[], signal: AbortSignal) {
+    let text = '['
+    for (const [index, request] of requests.entries()) {
+      text += (index === 0 ? '' : ',') + JSON.stringify(await respond(request, signal))
+      if (text.length < 65_536) continue
+      yield text
+      text = ''
+    }
+    yield `${text}]`
+  }
+  const routes: HttpRoute[] = [
+    {
+      method: 'GET',
+      path: '/metrics',
+      handle: ({ signal }) => ({
+        headers: { 'content-type': 'text/plain; version=0.0.4; charset=utf-8' },
+        body: prometheusText(registry, signal),
+      }),
+    },
+    {
+      method: 'GET',
+      path: '/jolokia/*',
+      handle: async (request) =>
+        jsonReply(await respond(jolokiaRequestOf(request.param('*')), request.signal)),
+    },
+    {
+      method: 'POST',
+      path: '/jolokia/*',
+      handle: async (request) => {
+        const body = await request.json()
+        if (!Array.isArray(body)) return jsonReply(await respond(body, request.signal))
+        if (body.length > MAX_BULK_REQUESTS)
+          throw new HttpError(400, `Send at most ${MAX_BULK_REQUESTS} requests at once.`)
+        return { ...jsonReply([]), body: respondToAll(body, request.signal) }
+      },
+    },
+  ]
+  const options = { routes, origins: 'none', logger, maxConnections: MAX_CONNECTIONS } as const
+  return openHttpServer({ ...options, port }).catch(() => openHttpServer({ ...options, port: 0 }))
+}
+
+/** Pushes the metrics to `url`, immediately and then until the node ends. */
+export function startOtlpPush(
+  { registry, clock, logger }: EndpointParts,
+  url: string,
+  resource: Properties,
+): void {
+  const startMs = clock.nowMs()
+  let lastProblem: string | null = null
+  const push = async () => {
+    const signal = AbortSignal.timeout(PUSH_INTERVAL_MS)
+    const body = JSON.stringify(
+      await otlpRequest(registry, { resource, startMs, nowMs: clock.nowMs(), signal }),
+    )
+    const response = await fetch(url, {
+      method: 'POST',
+      headers: { 'content-type': 'application/json' },
+      body,
+      signal,
+    })
+    await response.body?.cancel()
+    return response.ok ? null : `HTTP status ${response.status}`
+  }
+  const report = (problem: string | null) => {
+    if (problem !== null && problem !== lastProblem) logger.warn('the OTLP push failed', { error: problem })
+    lastProblem = problem
+  }
+  const run = () => void push().catch(describeError).then(report)
+  clock.after(0, run)
+  clock.every(PUSH_INTERVAL_MS, run)
+}

@@ -1,0 +1,122 @@
+/** The MBeans that every node has: requests, listeners, heap, garbage collection and event loop. */
+import { constants, PerformanceObserver, performance } from 'node:perf_hooks'
+import v8 from 'node:v8'
+import type { Clock } from '../base/clock.ts'
+import { SECOND_MS } from '../base/units.ts'
+import { Histogram } from '../metrics/histogram.ts'
+import { MBeanRegistry } from '../metrics/mbean-registry.ts'
+import { Meter } from '../metrics/meter.ts'
+import { RequestMetrics } from '../metrics/request-metrics.ts'
+import type { Listener } from '../net/listener.ts'
+import { errorNameOf } from '../wire/kafka-error.ts'
+import type { AuthenticationCounts } from './request-loop.ts'
+
+/** Both roles of a combined node share one instance, as they share a JVM in Kafka. It exists until the thread ends. */
+export class NodeMBeans {
+  readonly registry: MBeanRegistry
+  readonly requests: RequestMetrics
+  /** These functions run every second. They share one timer, because each timer wakes an idle node. */
+  readonly tickListeners: (() => void)[] = []
+  readonly #idleNs: Meter
+  readonly #listeners = new Map<Listener, AuthenticationCounts>()
+
+  constructor(clock: Clock, node: { readonly nodeId: number; readonly release: string }) {
+    const registry = new MBeanRegistry(clock)
+    this.registry = registry
+    this.requests = new RequestMetrics(clock)
+    this.requests.register(registry, errorNameOf)
+    this.#idleNs = new Meter(clock)
+    const startMs = clock.nowMs()
+    registry.add(`kafka.server:type=app-info,id=${node.nodeId}`, () => ({
+      Version: node.release,
+      CommitId: 'loupe',
+      StartTimeMs: startMs,
+    }))
+    registry.add('java.lang:type=Runtime', () => ({
+      StartTime: startMs,
+      Uptime: clock.nowMs() - startMs,
+      VmName: 'V8',
+      VmVersion: process.versions.v8,
+    }))
+    const sum = (count: (listener: Listener, counts: AuthenticationCounts) => number) => () =>
+      [...this.#listeners].reduce((total, [listener, counts]) => total + count(listener, counts), 0)
+    registry.addGauges('kafka.network:type=RequestChannel', {
+      RequestQueueSize: sum((listener) => listener.queueSizes.requests),
+      ResponseQueueSize: sum((listener) => listener.queueSizes.responses),
+    })
+    registry.addGauges('kafka.network:type=SocketServer', {
+      NetworkProcessorAvgIdlePercent: () => this.idleRatio,
+      ExpiredConnectionsKilledCount: sum((_, counts) => counts.expired),
+    })
+    this.#measureEventLoop(clock)
+    registerMemory(registry)
+  }
+
+  /** The part of the last minute in which the event loop had no work, from 0 to 1. */
+  get idleRatio(): number {
+    return Math.min(1, this.#idleNs.rate / 1e9)
+  }
+
+  addListener(name: string, listener: Listener, counts: AuthenticationCounts): void {
+    this.#listeners.set(listener, counts)
+    this.registry.add(`kafka.server:type=socket-server-metrics,listener=${name},networkProcessor=0`, () => ({
+      'connection-count': listener.connectionCount,
+      'connection-creation-rate': listener.createdConnections.rate,
+      'connection-creation-total': listener.createdConnections.count,
+      'incoming-byte-total': listener.counters.bytesIn,
+      'outgoing-byte-total': listener.counters.bytesOut,
+      'successful-authentication-total': counts.successful,
+      'failed-authentication-total': counts.failed,
+    }))
+  }
+
+  /** One event loop does the work of Kafka's network threads and request handlers. */
+  #measureEventLoop(clock: Clock): void {
+    const idleAtStartMs = performance.eventLoopUtilization().idle
+    const markIdle = () => {
+      this.#idleNs.count = Math.round((performance.eventLoopUtilization().idle - idleAtStartMs) * 1e6)
+      this.#idleNs.mark(0)
+    }
+    const delays = new Histogram()
+    let lastMs = clock.monotonicMs()
+    clock.every(SECOND_MS, () => {
+      const nowMs = clock.monotonicMs()
+      delays.record(Math.max(0, nowMs - lastMs - SECOND_MS), nowMs)
+      lastMs = nowMs
+      markIdle()
+      for (const listener of this.tickListeners) listener()
+    })
+    this.registry.add('kafka.server:type=KafkaRequestHandlerPool,name=RequestHandlerAvgIdlePercent', () => {
+      markIdle()
+      return this.#idleNs.attributes('percent', 'NANOSECONDS')
+    })
+    this.registry.add('loupe:type=EventLoop,name=DelayMs', () => delays.attributes())
+  }
+}
+
+function registerMemory(registry: MBeanRegistry): void {
+  registry.add('java.lang:type=Memory', () => {
+    const heap = v8.getHeapStatistics()
+    return {
+      HeapMemoryUsage: {
+        init: -1,
+        used: heap.used_heap_size,
+        committed: heap.total_heap_size,
+        max: heap.heap_size_limit,
+      },
+      NonHeapMemoryUsage: { init: -1, used: heap.external_memory, committed: heap.external_memory, max: -1 },
+    }
+  })
+  const young = { CollectionCount: 0, CollectionTime: 0 }
+  const old = { ...young }
+  new PerformanceObserver((list) => {
+    for (const entry of list.getEntries()) {
+      const { kind }: { readonly kind?: number } = Object(Reflect.get(entry, 'detail'))
+      const collector = kind === constants.NODE_PERFORMANCE_GC_MINOR ? young : old
+      collector.CollectionCount += 1
+      collector.CollectionTime += entry.duration
+    }
+  }).observe({ entryTypes: ['gc'] })
+  registry.add('java.lang:type=GarbageCollector,name=V8 Young Generation', () => young)
+  registry.add('java.lang:type=GarbageCollector,name=V8 Old Generation', () => old)
+}

@@ -1,0 +1,41 @@
+import type { Clock } from '../base/clock.ts'
+import type { AppendResult } from '../log/log-types.ts'
+import type { PartitionImage } from '../metadata/topics.ts'
+import { Meter } from '../metrics/meter.ts'
+import { TopicMetrics } from '../metrics/topic-metrics.ts'
+
+/** The measurements of the replicas of a broker. `node/broker-mbeans.ts` has their names in Kafka. */
+export class ReplicaMetrics {
+  readonly topics: TopicMetrics
+  readonly isrShrinks: Meter
+  readonly isrExpands: Meter
+  readonly failedIsrUpdates: Meter
+
+  constructor(clock: Clock) {
+    this.topics = new TopicMetrics(clock)
+    this.isrShrinks = new Meter(clock)
+    this.isrExpands = new Meter(clock)
+    this.failedIsrUpdates = new Meter(clock)
+  }
+
+  /** Counts a batch that the leader has appended. */
+  countAppend(topic: string, { firstOffset, lastOffset, sizeBytes, isDuplicate }: AppendResult): void {
+    this.topics.mark('TotalProduceRequests', topic)
+    if (isDuplicate) return
+    this.topics.mark('MessagesIn', topic, lastOffset - firstOffset + 1)
+    this.topics.mark('BytesIn', topic, sizeBytes)
+  }
+
+  /** Counts a change of a partition that this broker leads. */
+  countIsrChange(before: PartitionImage, after: PartitionImage): void {
+    const growth = after.inSyncReplicas.length - before.inSyncReplicas.length
+    if (growth < 0) this.isrShrinks.mark()
+    if (growth > 0) this.isrExpands.mark()
+  }
+
+  /** Counts bytes that a follower has fetched. */
+  countReplication(direction: 'In' | 'Out', sizeBytes: number, isReassignment: boolean): void {
+    this.topics.mark(direction === 'In' ? 'ReplicationBytesIn' : 'ReplicationBytesOut', null, sizeBytes)
+    if (isReassignment) this.topics.mark(`ReassignmentBytes${direction}`, null, sizeBytes)
+  }
+}

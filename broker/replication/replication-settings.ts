@@ -1,0 +1,25 @@
+import type { FetcherSettings } from './replica-fetcher.ts'
+import type { QuotaLimits } from './replication-quota.ts'
+
+/** Replication settings, named after Kafka's configs. */
+export interface ReplicationSettings extends FetcherSettings {
+  readonly replicaLagTimeMaxMs: number
+  readonly leaderThrottledRate: number
+  readonly followerThrottledRate: number
+  /** replica.alter.log.dirs.io.max.bytes.per.second */
+  readonly alterLogDirsRate: number
+  readonly replicationQuotaSampleCount: number
+  readonly replicationQuotaSampleMs: number
+}
+
+/** Returns the limits of one replication quota. */
+export function quotaLimitsOf(
+  settings: ReplicationSettings,
+  rate: 'leaderThrottledRate' | 'followerThrottledRate' | 'alterLogDirsRate',
+): QuotaLimits {
+  return {
+    rate: settings[rate],
+    sampleCount: settings.replicationQuotaSampleCount,
+    sampleMs: settings.replicationQuotaSampleMs,
+  }
+}

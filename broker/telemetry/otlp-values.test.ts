@@ -1,0 +1,23 @@
+import fc from 'fast-check'
+import { expect, it } from 'vitest'
+import { readOtlpValues } from './otlp-values.ts'
+
+const field = (id: number, ...parts: Buffer[]) =>
+  Buffer.concat([Buffer.of(id * 8 + 2, Buffer.concat(parts).length), ...parts])
+const point = (value: number) => field(1, Buffer.of(4 * 8 + 1), Buffer.from(Float64Array.of(value).buffer))
+const metric = (name: string, type: number) =>
+  field(2, field(1, Buffer.from(name)), field(type, point(2), point(5)))
+const PUSH = field(1, field(2, metric('latency.max', 5), metric('sent.total', 7), metric('bad name', 5)))
+
+it('reads the largest gauge and the total of sums', () => {
+  expect(Object.fromEntries(readOtlpValues(PUSH))).toEqual({ 'latency.max': 5, 'sent.total': 7 })
+})
+
+it('ignores the malformed parts of a push', () => {
+  fc.assert(
+    fc.property(fc.nat(PUSH.length - 1), fc.nat(255), (index, byte) =>
+      [...readOtlpValues(Buffer.from(PUSH).fill(byte, index, index + 1)).values()].every(Number.isFinite),
+    ),
+    { seed: 1, numRuns: 500 },
+  )
+})

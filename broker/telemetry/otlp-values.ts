@@ -1,0 +1,65 @@
+/**
+ * Reads the gauges and sums of an OpenTelemetry `MetricsData` message. It reads the few fields itself, because a
+ * Protobuf library would delay the start of every broker.
+ */
+import { readInt64 } from '../base/int64.ts'
+
+/** Limits of one push. Further metrics are ignored. */
+const MAX_METRICS = 200
+const MAX_FIELDS = 50_000
+const METRIC_NAME = /^[\w.-]{1,200}$/
+
+/**
+ * Returns the value of each metric. Of several points, for example one for each broker, it returns the largest gauge
+ * or the total of the sums. Malformed parts are ignored, because Kafka also accepts them.
+ */
+export function readOtlpValues(bytes: Buffer): ReadonlyMap<string, number> {
+  const budget = { fields: MAX_FIELDS }
+  const at = (message: Buffer, ...path: readonly number[]) =>
+    path.reduce((parents, field) => parents.flatMap((parent) => fieldsOf(parent, field, budget)), [message])
+  const numbersOf = (points: readonly Buffer[]) =>
+    points
+      .flatMap((point) => [
+        ...at(point, 4).flatMap((double) => (double.length === 8 ? [double.readDoubleLE()] : [])),
+        ...at(point, 6).flatMap((integer) => (integer.length === 8 ? [Number(readInt64(integer, 0))] : [])),
+      ])
+      .filter(Number.isFinite)
+  const values = new Map<string, number>()
+  // resource_metrics, scope_metrics, metrics
+  for (const metric of at(bytes, 1, 2, 2)) {
+    const name = at(metric, 1)[0]?.toString() ?? ''
+    if (!METRIC_NAME.test(name) || values.size === MAX_METRICS) continue
+    for (const gauge of numbersOf(at(metric, 5, 1)))
+      values.set(name, Math.max(values.get(name) ?? gauge, gauge))
+    for (const sum of numbersOf(at(metric, 7, 1))) values.set(name, (values.get(name) ?? 0) + sum)
+  }
+  return values
+}
+
+function fieldsOf(message: Buffer, field: number, budget: { fields: number }): Buffer[] {
+  let position = 0
+  const readVarint = () => {
+    let value = 0
+    for (let shift = 0; shift < 70; shift += 7) {
+      const byte = message[position++] ?? 0
+      value += (byte & 0x7f) * 2 ** shift
+      if (byte < 0x80) break
+    }
+    return value
+  }
+  const found: Buffer[] = []
+  while (position < message.length && budget.fields-- > 0) {
+    const tag = readVarint()
+    const wireType = tag & 7
+    if (wireType === 0) {
+      readVarint()
+      continue
+    }
+    const fixedBytes = wireType === 1 ? 8 : 4
+    const sizeBytes = wireType === 2 ? readVarint() : fixedBytes
+    if (position + sizeBytes > message.length) break
+    if (tag >>> 3 === field) found.push(message.subarray(position, position + sizeBytes))
+    position += sizeBytes
+  }
+  return found
+}
