@@ -1,6 +1,8 @@
 /** The whole contract between the page and the services. */
+
 import { acls } from './acls.ts'
 import { activity } from './activity.ts'
+import { alerts } from './alerts.ts'
 import { brokers } from './brokers.ts'
 import { changes } from './changes.ts'
 import { connections } from './connections.ts'
@@ -10,6 +12,7 @@ import { history } from './history.ts'
 import { jobs } from './jobs.ts'
 import { localCluster } from './local-cluster.ts'
 import { messages } from './messages.ts'
+import { metrics } from './metrics.ts'
 import { offsets } from './offsets.ts'
 import { producing } from './producing.ts'
 import { quotas } from './quotas.ts'
@@ -33,6 +36,8 @@ export const contract = {
   groups,
   offsets,
   history,
+  metrics,
+  alerts,
   transactions,
   schemas,
   sql,

@@ -1,4 +1,5 @@
 /** The composition root: it creates all services and connects them. */
+
 import fs from 'node:fs'
 import path from 'node:path'
 import { type PortMove, runtimeWith, startRegistry, systemRuntime } from '#broker'
@@ -28,6 +29,9 @@ import { createLocalClusterService } from './services/local-cluster/local-cluste
 import { countOutOfSync, RollingRestarts } from './services/local-cluster/rolling-restart.ts'
 import { createMessagesService } from './services/messages/messages-service.ts'
 import { ReaderThread } from './services/messages/reader-thread.ts'
+import { Collector } from './services/metrics/collector.ts'
+import { METRICS_SCHEMA, MetricStore } from './services/metrics/metric-store.ts'
+import { createMetricsService } from './services/metrics/metrics-service.ts'
 import { createOffsetsService } from './services/offsets/offsets-service.ts'
 import { SNAPSHOTS_SCHEMA, Snapshots } from './services/offsets/snapshots.ts'
 import { ProducingService } from './services/producing/producing-service.ts'
@@ -88,7 +92,7 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
   const database = new Database({
     dataDirectory: platform.dataDirectory,
     logger: logger.child('database'),
-    schema: ACTIVITY_SCHEMA + SNAPSHOTS_SCHEMA + HISTORY_SCHEMA + EVENTS_SCHEMA,
+    schema: ACTIVITY_SCHEMA + SNAPSHOTS_SCHEMA + HISTORY_SCHEMA + EVENTS_SCHEMA + METRICS_SCHEMA,
   })
   resources.defer(() => database.close())
   const activity = new Activity({ database, clock, logger: logger.child('activity') })
@@ -154,11 +158,21 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
     outOfSyncCount: (signal) => countOutOfSync(connections.client(LOCAL_CONNECTION_ID), signal),
   })
   resources.defer(() => rolling.dispose())
+  const collector = new Collector({
+    store: new MetricStore(database),
+    platform,
+    clock,
+    logger: logger.child('metrics'),
+    connections,
+    localNodes: () => host.metricsNodes,
+  })
+  resources.defer(() => collector.dispose())
   const historyStore = new HistoryStore(database)
   const sampler = new Sampler({
     store: historyStore,
     clock,
     logger: logger.child('history'),
+    onSample: (connectionId, sample) => collector.samplerOf(connectionId).addHistory(sample),
     connectedIds: () => connections.connectedIds(),
     client: (connectionId) => connections.client(connectionId),
   })
@@ -191,6 +205,8 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
         snapshots: new Snapshots({ database, clock, logger: logger.child('offsets') }),
       }),
       history: createHistoryService({ store: historyStore, clock, last: (id) => sampler.last(id) }),
+      metrics: createMetricsService(collector, activity.service),
+      alerts: collector.alerts.service,
       transactions: createTransactionsService(connections, clock),
       acls: createAclsService(connections),
       quotas: createQuotasService(connections),

@@ -18,6 +18,8 @@ export interface Platform {
   /** A sentence about a missing function, for example why there is no window. Null if there is nothing to report. */
   readonly notice: string | null
   readonly secretCipher: SecretCipher
+  /** Shows a desktop notification. Null outside Electron. */
+  readonly notify: ((notification: { readonly title: string; readonly body: string }) => void) | null
   /** Opens an https page in the default browser. Returns false when that is not possible. */
   openExternal(url: string): Promise<boolean>
 }

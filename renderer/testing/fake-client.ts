@@ -2,6 +2,7 @@
  * An `AppClient` with a cluster in memory and without a host, for previews and tests. The folder `testing` is not
  * part of the build.
  */
+
 import type { AppClient } from '#contract'
 import {
   type ConnectionProfile,
@@ -24,6 +25,7 @@ import { fakeGroups } from './fake-groups.ts'
 import { fakeHistory } from './fake-history.ts'
 import { fakeLocalCluster } from './fake-local-cluster.ts'
 import { fakeMessages } from './fake-messages.ts'
+import { fakeMetrics } from './fake-metrics.ts'
 import { fakeOffsets } from './fake-offsets.ts'
 import { fakeProducing } from './fake-producing.ts'
 import { fakeSchemas } from './fake-schemas.ts'
@@ -77,6 +79,7 @@ export function createFakeClient(options: FakeClientOptions = {}): AppClient {
     groups: fakeGroups(context),
     offsets: fakeOffsets(context),
     history: fakeHistory(context),
+    ...fakeMetrics(),
     transactions: fakeTransactions(context),
     messages: fakeMessages(context),
     producing: fakeProducing(context),

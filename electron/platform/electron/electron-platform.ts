@@ -1,5 +1,5 @@
 /** Implements the desktop functions with Electron. */
-import { shell } from 'electron'
+import { Notification, shell } from 'electron'
 import type { Platform } from '../platform.ts'
 import { readVersion } from '../version.ts'
 import { createKeychainCipher } from './keychain-cipher.ts'
@@ -11,6 +11,9 @@ export function createElectronPlatform(dataDirectory: string): Platform {
     electronVersion: process.versions['electron'] ?? null,
     dataDirectory,
     notice: null,
+    notify: (notification) => {
+      if (Notification.isSupported()) new Notification(notification).show()
+    },
     secretCipher: createKeychainCipher(dataDirectory),
     openExternal: async (url) => {
       await shell.openExternal(url)

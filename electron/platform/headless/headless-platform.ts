@@ -14,6 +14,7 @@ export function createHeadlessPlatform(options: {
     electronVersion: null,
     dataDirectory: options.dataDirectory,
     notice: options.notice,
+    notify: null,
     secretCipher: createFileCipher(options.dataDirectory),
     openExternal: openInBrowser,
   }

@@ -26,6 +26,8 @@ export interface GroupPartitionSample {
 
 export interface GroupSample {
   readonly groupId: string
+  /** For example `Stable`. */
+  readonly state?: string
   readonly members: readonly SampledMember[]
   readonly partitions: readonly GroupPartitionSample[]
 }
@@ -66,6 +68,7 @@ export async function readSweep(
       .filter(({ error }) => error === null)
       .map(({ group, offsets }) => ({
         groupId: group.groupId,
+        state: group.state,
         members: group.members.map(({ clientId, clientHost }) => ({ clientId, host: clientHost })),
         partitions: offsets.map((offset) => ({
           topic: offset.topic,

@@ -3,7 +3,7 @@ import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
 import type { ConnectionId } from '#contract/values'
-import { compareSweeps } from './compare-sweeps.ts'
+import { compareSweeps, type Sample } from './compare-sweeps.ts'
 import type { HistoryStore } from './history-store.ts'
 import { readSweep, type SampledMember, type Sweep } from './read-sweep.ts'
 
@@ -26,6 +26,15 @@ export interface SamplerOptions {
   readonly connectedIds: () => readonly ConnectionId[]
   /** @throws AppError not-connected. */
   readonly client: (connectionId: ConnectionId) => KafkaClient
+  /** Receives each sample before it is stored. */
+  readonly onSample?: (
+    connectionId: ConnectionId,
+    sample: Sweep & {
+      readonly seconds: number
+      readonly samples: readonly Sample[]
+      readonly rebalancedGroupIds: readonly string[]
+    },
+  ) => void
 }
 
 interface SampledCluster {
@@ -95,15 +104,25 @@ export class Sampler {
     const elapsedMs = previous === null ? 0 : current.timeMs - previous.timeMs
     const isContinuous = elapsedMs > 0 && elapsedMs <= MAX_GAP_MS
     const comparedSweep = isContinuous ? previous : null
+    const samples = compareSweeps(comparedSweep, current)
+    const changed = changedMembers(comparedSweep, current)
+    this.#options.onSample?.(id, {
+      ...current,
+      samples,
+      seconds: isContinuous ? elapsedMs / 1_000 : 0,
+      rebalancedGroupIds: isContinuous
+        ? [...changed].flatMap(([groupId, members]) => (members?.length ? [groupId] : []))
+        : [],
+    })
     await store.add(id, {
       timeMs: current.timeMs,
       seconds: isContinuous ? Math.max(1, Math.round(elapsedMs / 1_000)) : 0,
-      samples: compareSweeps(comparedSweep, current),
+      samples,
     })
     await store.updateSpans(id, {
       timeMs: current.timeMs,
       isAfterPause: comparedSweep === null,
-      changed: changedMembers(comparedSweep, current),
+      changed,
     })
   }
 

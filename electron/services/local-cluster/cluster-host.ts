@@ -94,6 +94,11 @@ export class ClusterHost {
     }))
   }
 
+  /** The nodes that have a metrics address. */
+  get metricsNodes() {
+    return this.#cluster?.nodes.filter(({ metricsPort }) => metricsPort > 0) ?? []
+  }
+
   /** Empty before the first start is complete and while the cluster is stopped. */
   get bootstrapServers(): string {
     const cluster = this.#cluster

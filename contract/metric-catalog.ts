@@ -1,0 +1,233 @@
+/** The metrics that Loupe samples. The ids are stored in the database, so they must not change. */
+
+/** `count` has no unit. */
+export type MetricUnit = 'count' | 'records' | 'records/s' | '/s' | 'bytes' | 'bytes/s' | 'ms' | '%'
+
+/** An attribute of one MBean, or of all MBeans that match a pattern. */
+export interface MBeanSource {
+  readonly mbean: string
+  /** A part of composite data is written as `HeapMemoryUsage.used`. */
+  readonly attribute: string
+  /** The property of the MBean that distinguishes the series of one node, for example `topic`. */
+  readonly itemKey?: string
+  readonly ignoredItem?: string
+  /** Loupe stores the increase per second of a counter. */
+  readonly isCounter?: boolean
+  readonly scale?: number
+}
+
+/** What a metric measures, and where it comes from. */
+export interface MetricDefinition {
+  readonly title: string
+  readonly unit: MetricUnit
+  /** How several series become one. */
+  readonly combine: 'sum' | 'max' | 'min'
+  /** Undefined for a metric from the admin API. */
+  readonly source?: MBeanSource
+  /** For a metric from the admin API: the nearest series of jmx_exporter or kafka_exporter, and its item label. */
+  readonly prometheus?: { readonly name: string; readonly itemKey?: string; readonly isCounter?: boolean }
+}
+
+const TOPICS = 'kafka.server:type=BrokerTopicMetrics,name='
+const REPLICAS = 'kafka.server:type=ReplicaManager,name='
+const REQUESTS = 'kafka.network:type=RequestMetrics,request=*,name='
+const CONTROLLER = 'kafka.controller:type=KafkaController,name='
+const RAFT = 'kafka.server:type=raft-metrics'
+const SOCKETS = 'kafka.server:type=socket-server-metrics,listener=*,networkProcessor=*'
+const COORDINATOR = 'kafka.server:type=group-coordinator-metrics'
+const VERIFICATION = 'kafka.server:type=AddPartitionsToTxnManager,name=Verification'
+const COLLECTORS = 'java.lang:type=GarbageCollector,name=*'
+
+type Origin = Pick<MetricDefinition, 'source' | 'prometheus'>
+const combined =
+  (combine: MetricDefinition['combine']) =>
+  (title: string, unit: MetricUnit, origin: Origin = {}): MetricDefinition => ({
+    title,
+    unit,
+    combine,
+    ...origin,
+  })
+const sum = combined('sum')
+const max = combined('max')
+const min = combined('min')
+const gauge = (mbean: string, more: Partial<MBeanSource> = {}): Origin => ({
+  source: { mbean, attribute: 'Value', ...more },
+})
+const counter = (mbean: string, more: Partial<MBeanSource> = {}) =>
+  gauge(mbean, { attribute: 'Count', isCounter: true, ...more })
+const p99 = (mbean: string) => gauge(mbean, { attribute: '99thPercentile' })
+const requestTime = (name: string, digits = 99) =>
+  gauge(`${REQUESTS}${name}TimeMs`, { attribute: `${digits}thPercentile`, itemKey: 'request' })
+const admin = (name: string, more: { itemKey?: string; isCounter?: boolean } = {}): Origin => ({
+  prometheus: { name, ...more },
+})
+
+/** All built-in metrics by id. */
+export const METRICS = {
+  under_replicated_partitions: sum(
+    'Under-replicated partitions',
+    'count',
+    admin('kafka_server_replicamanager_underreplicatedpartitions'),
+  ),
+  offline_partitions: max(
+    'Offline partitions',
+    'count',
+    admin('kafka_controller_kafkacontroller_offlinepartitionscount'),
+  ),
+  misplaced_leaders: max(
+    'Partitions without their preferred leader',
+    'count',
+    admin('kafka_controller_kafkacontroller_preferredreplicaimbalancecount'),
+  ),
+  brokers: max('Brokers online', 'count', admin('kafka_controller_kafkacontroller_activebrokercount')),
+  partitions: max('Partitions', 'count', admin('kafka_controller_kafkacontroller_globalpartitioncount')),
+  leaders: sum('Leaders', 'count', admin('kafka_server_replicamanager_leadercount')),
+  replicas: sum('Replicas', 'count', admin('kafka_server_replicamanager_partitioncount')),
+  leader_skew: max('Leader skew', '%'),
+  broker_size: sum('Size of the logs', 'bytes', admin('kafka_log_log_size')),
+  disk_used: max('Disk used', '%'),
+  topic_size: sum('Topic size', 'bytes', admin('kafka_log_log_size', { itemKey: 'topic' })),
+  topic_records_in: sum(
+    'Records produced',
+    'records/s',
+    admin('kafka_server_brokertopicmetrics_messagesin_total', { itemKey: 'topic', isCounter: true }),
+  ),
+  group_lag: sum('Consumer lag', 'records', admin('kafka_consumergroup_lag', { itemKey: 'consumergroup' })),
+  group_records_out: sum(
+    'Records consumed',
+    'records/s',
+    admin('kafka_consumergroup_current_offset', { itemKey: 'consumergroup', isCounter: true }),
+  ),
+  group_members: sum(
+    'Group members',
+    'count',
+    admin('kafka_consumergroup_members', { itemKey: 'consumergroup' }),
+  ),
+  group_states: sum('Groups by state', 'count'),
+  // The counter has idle nanoseconds.
+  handler_idle: min(
+    'Request handler idle',
+    '%',
+    counter('kafka.server:type=KafkaRequestHandlerPool,name=RequestHandlerAvgIdlePercent', { scale: 1e-7 }),
+  ),
+  network_idle: min(
+    'Network threads idle',
+    '%',
+    gauge('kafka.network:type=SocketServer,name=NetworkProcessorAvgIdlePercent', { scale: 100 }),
+  ),
+  bytes_in: sum('Bytes in', 'bytes/s', counter(`${TOPICS}BytesInPerSec`)),
+  bytes_out: sum('Bytes out', 'bytes/s', counter(`${TOPICS}BytesOutPerSec`)),
+  topic_bytes_in: sum(
+    'Bytes in by topic',
+    'bytes/s',
+    counter(`${TOPICS}BytesInPerSec,topic=*`, { itemKey: 'topic' }),
+  ),
+  topic_bytes_out: sum(
+    'Bytes out by topic',
+    'bytes/s',
+    counter(`${TOPICS}BytesOutPerSec,topic=*`, { itemKey: 'topic' }),
+  ),
+  replication_bytes_in: sum('Replication traffic', 'bytes/s', counter(`${TOPICS}ReplicationBytesInPerSec`)),
+  connections: sum('Connections', 'count', gauge(SOCKETS, { attribute: 'connection-count' })),
+  failed_logins: sum('Failed logins', '/s', counter(SOCKETS, { attribute: 'failed-authentication-total' })),
+  requests: sum('Requests', '/s', counter(`${REQUESTS}RequestsPerSec,version=*`, { itemKey: 'request' })),
+  request_errors: sum(
+    'Errors in responses',
+    '/s',
+    counter(`${REQUESTS}ErrorsPerSec,error=*`, { itemKey: 'error', ignoredItem: 'NONE' }),
+  ),
+  request_time_p50: max('Request time, p50', 'ms', requestTime('Total', 50)),
+  request_time_p95: max('Request time, p95', 'ms', requestTime('Total', 95)),
+  request_time_p99: max('Request time, p99', 'ms', requestTime('Total')),
+  request_time_p999: max('Request time, p99.9', 'ms', requestTime('Total', 999)),
+  request_queue_time: max('Request queue time, p99', 'ms', requestTime('RequestQueue')),
+  request_local_time: max('Request local time, p99', 'ms', requestTime('Local')),
+  request_remote_time: max('Request remote time, p99', 'ms', requestTime('Remote')),
+  response_send_time: max('Response send time, p99', 'ms', requestTime('ResponseSend')),
+  request_queue: sum(
+    'Request queue',
+    'count',
+    gauge('kafka.network:type=RequestChannel,name=RequestQueueSize'),
+  ),
+  purgatory: sum(
+    'Requests in purgatory',
+    'count',
+    gauge('kafka.server:type=DelayedOperationPurgatory,name=NumDelayedOperations,delayedOperation=*', {
+      itemKey: 'delayedOperation',
+    }),
+  ),
+  under_min_isr: sum('Partitions below min ISR', 'count', gauge(`${REPLICAS}UnderMinIsrPartitionCount`)),
+  isr_shrinks: sum('ISR shrinks', '/s', counter(`${REPLICAS}IsrShrinksPerSec`)),
+  isr_expands: sum('ISR expansions', '/s', counter(`${REPLICAS}IsrExpandsPerSec`)),
+  replica_lag: max(
+    'Largest replica lag',
+    'records',
+    gauge('kafka.server:type=ReplicaFetcherManager,name=MaxLag,clientId=Replica'),
+  ),
+  offset_commits: sum('Offset commits', '/s', counter(COORDINATOR, { attribute: 'offset-commit-count' })),
+  active_controllers: sum('Active controllers', 'count', gauge(`${CONTROLLER}ActiveControllerCount`)),
+  fenced_brokers: max('Fenced brokers', 'count', gauge(`${CONTROLLER}FencedBrokerCount`)),
+  controller_queue_time: max(
+    'Controller queue time, p99',
+    'ms',
+    p99('kafka.controller:type=ControllerEventManager,name=EventQueueTimeMs'),
+  ),
+  quorum_epoch: max('Quorum epoch', 'count', gauge(RAFT, { attribute: 'current-epoch' })),
+  quorum_commit_time: max('Metadata commit time', 'ms', gauge(RAFT, { attribute: 'commit-latency-avg' })),
+  metadata_lag: max(
+    'Metadata lag',
+    'ms',
+    gauge('kafka.server:type=broker-metadata-metrics', { attribute: 'last-applied-record-lag-ms' }),
+  ),
+  late_transactions: sum(
+    'Partitions with late transactions',
+    'count',
+    gauge(`${REPLICAS}PartitionsWithLateTransactionsCount`),
+  ),
+  producer_ids: sum('Producer ids', 'count', gauge(`${REPLICAS}ProducerIdCount`)),
+  verification_time: max('Verification time, p99', 'ms', p99(`${VERIFICATION}TimeMs`)),
+  verification_failures: sum('Failed verifications', '/s', counter(`${VERIFICATION}FailureRate`)),
+  heap_used: max('Heap used', 'bytes', gauge('java.lang:type=Memory', { attribute: 'HeapMemoryUsage.used' })),
+  non_heap_used: max(
+    'Memory outside the heap',
+    'bytes',
+    gauge('java.lang:type=Memory', { attribute: 'NonHeapMemoryUsage.used' }),
+  ),
+  gc_time: max(
+    'Time in garbage collection',
+    '%',
+    counter(COLLECTORS, { attribute: 'CollectionTime', scale: 0.1 }),
+  ),
+  event_loop_delay: max('Event loop delay, p99', 'ms', p99('loupe:type=EventLoop,name=DelayMs')),
+  flush_time: max(
+    'Log flush time, p99',
+    'ms',
+    p99('kafka.log:type=LogFlushStats,name=LogFlushRateAndTimeMs'),
+  ),
+} as const
+
+/** The id of a built-in metric. */
+export type MetricId = keyof typeof METRICS
+
+const BY_ID: ReadonlyMap<string, MetricDefinition> = new Map(Object.entries(METRICS))
+
+/** Returns the metric id of any attribute of an MBean. */
+export function attributeMetricId({ mbean, attribute }: MBeanSource): string {
+  return `${mbean}#${attribute}`
+}
+
+/** Returns the definition of a built-in metric or of an attribute. Null for an unknown id. */
+export function metricDefinitionOf(id: string): MetricDefinition | null {
+  const [, mbean, attribute] = /^([^:]+:.+)#([^#]+)$/.exec(id) ?? []
+  if (mbean === undefined || attribute === undefined) return BY_ID.get(id) ?? null
+  const [, name = mbean] = /[:,]name=([^,]+)/.exec(mbean) ?? /[:,]type=([^,]+)/.exec(mbean) ?? []
+  return max(`${name} ${attribute}`, 'count', gauge(mbean, { attribute }))
+}
+
+/** Combines the values of several series. `values` is not empty. */
+export function combineValues(
+  { combine }: Pick<MetricDefinition, 'combine'>,
+  values: readonly number[],
+): number {
+  return values.reduce((left, right) => (combine === 'sum' ? left + right : Math[combine](left, right)))
+}

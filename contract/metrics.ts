@@ -1,0 +1,150 @@
+/** Metrics over time, from the admin API and from the Jolokia or Prometheus endpoints of the nodes. */
+import { z } from 'zod'
+import { mutation, query } from './define.ts'
+import { metricDefinitionOf } from './metric-catalog.ts'
+import { ConnectionId, TimestampMs } from './values.ts'
+
+/** Time between two samples. */
+export const METRICS_INTERVAL_MS = 10_000
+
+/** Maximum number of names in a search for MBeans. */
+export const MAX_MBEAN_NAMES = 20_000
+
+/** An id of `METRICS`, or the result of `attributeMetricId`. */
+export const MetricName = z
+  .string()
+  .max(2_000)
+  .refine((id) => metricDefinitionOf(id) !== null, 'Unknown metric')
+
+/** An HTTP or HTTPS address. */
+export const WebAddress = z
+  .url({ protocol: /^https?$/, error: 'Enter an address that starts with http:// or https://.' })
+  .max(2_000)
+
+const NodeName = z.string().min(1).max(200)
+
+/** Selects series of a metric. An item is a topic, a group, an API or an error, depending on the metric. */
+export const MetricQuery = z.object({
+  metric: MetricName,
+  /** One line for each node or item. `none` combines all series. */
+  by: z.enum(['none', 'node', 'item']),
+  nodes: z.array(NodeName).max(200).optional(),
+  item: z.string().max(1_000).optional(),
+})
+export type MetricQuery = z.infer<typeof MetricQuery>
+
+/** The lines of a query: at most the six with the worst values. */
+export const MetricLines = z.object({
+  /** A value is null where no sample exists. */
+  lines: z.array(z.object({ name: z.string(), values: z.array(z.number().nullable()) })),
+  /** Number of lines, including those that are not returned. */
+  lineCount: z.number().int(),
+  /** The current value of all selected series together. Null without a current sample. */
+  current: z.number().nullable(),
+})
+export type MetricLines = z.infer<typeof MetricLines>
+
+/** Something that can explain a change in a chart. */
+export const MetricEvent = z.object({
+  timeMs: TimestampMs,
+  tone: z.enum(['bad', 'good', 'neutral']),
+  text: z.string(),
+})
+export type MetricEvent = z.infer<typeof MetricEvent>
+
+/** Where Loupe reads the metrics of a node. */
+export const MetricsEndpoint = z.object({
+  node: NodeName,
+  kind: z.enum(['jolokia', 'prometheus']),
+  url: WebAddress,
+})
+export type MetricsEndpoint = z.infer<typeof MetricsEndpoint>
+
+/** A chart on the board of the user: the id of a chart or of an attribute, and its filter. */
+export const PinnedChart = z.object({ chart: z.string().max(2_000), item: z.string().max(1_000) })
+export type PinnedChart = z.infer<typeof PinnedChart>
+
+/** The state of the sampling of a cluster. */
+export const MetricsStatus = z.object({
+  /** Null before the first sample. */
+  sampledAtMs: TimestampMs.nullable(),
+  /** Why the last sample has no metadata of the cluster, or null. */
+  clusterProblem: z.string().nullable(),
+  /** Why the last sample was not stored, or null. */
+  storageProblem: z.string().nullable(),
+  underReplicatedCount: z.number(),
+  offlineCount: z.number(),
+  endpoints: z.array(MetricsEndpoint.extend({ problem: z.string().nullable() })),
+  pins: z.array(PinnedChart),
+})
+export type MetricsStatus = z.infer<typeof MetricsStatus>
+
+const Connection = z.object({ connectionId: ConnectionId })
+const Range = Connection.extend({ fromMs: TimestampMs, toMs: TimestampMs })
+
+/** Area `metrics`. */
+export const metrics = {
+  status: query({
+    doc: 'The state of the sampling. Takes the first sample if there is none.',
+    input: Connection,
+    output: MetricsStatus,
+    errors: [],
+  }),
+  series: query({
+    doc: 'The lines of each query with about 300 points at most. A point has the mean of a rate, and the worst value of other metrics.',
+    input: Range.extend({ queries: z.array(MetricQuery).max(10) }),
+    output: z.object({ timesMs: z.array(TimestampMs), results: z.array(MetricLines) }),
+    errors: ['unsupported', 'invalid-input'],
+  }),
+  names: query({
+    doc: 'The nodes or items that have samples of a metric, sorted.',
+    input: Connection.extend({ metric: MetricName, by: z.enum(['node', 'item']) }),
+    output: z.array(z.string()),
+    errors: ['unsupported'],
+  }),
+  events: query({
+    doc: 'The latest 200 events and changes of the user in a range, oldest first.',
+    input: Range,
+    output: z.array(MetricEvent),
+    errors: ['unsupported'],
+  }),
+  promql: query({
+    doc: 'The PromQL of each query; null if Prometheus has no such series. The filter by node is omitted.',
+    input: z.object({ queries: z.array(MetricQuery).max(200) }),
+    output: z.array(z.string().nullable()),
+    errors: [],
+  }),
+  searchMBeans: query({
+    doc: 'The names of the MBeans of a node that contain all words of the text.',
+    input: Connection.extend({ node: NodeName, text: z.string().max(1_000) }),
+    output: z.object({ names: z.array(z.string()), matchCount: z.number().int() }),
+    errors: ['not-found', 'broker-error'],
+  }),
+  readMBean: query({
+    doc: 'The current attributes of an MBean, as text.',
+    input: Connection.extend({ node: NodeName, mbean: z.string().max(2_000) }),
+    output: z.array(z.object({ attribute: z.string(), text: z.string(), isNumber: z.boolean() })),
+    errors: ['not-found', 'broker-error'],
+  }),
+  addEndpoint: mutation({
+    doc: 'Tests an endpoint and saves it. Replaces the endpoint of the same node. The login is stored encrypted.',
+    input: Connection.extend({
+      endpoint: MetricsEndpoint,
+      login: z.object({ user: z.string().max(1_000), password: z.string().max(1_000) }).nullable(),
+    }),
+    output: z.object({}),
+    errors: ['invalid-input', 'broker-error'],
+  }),
+  removeEndpoint: mutation({
+    doc: 'Removes an endpoint. Its samples remain.',
+    input: Connection.extend({ node: NodeName }),
+    output: z.object({}),
+    errors: [],
+  }),
+  pin: mutation({
+    doc: 'Adds a chart to the board, or removes it. Loupe samples an attribute of an MBean while it is pinned.',
+    input: Connection.extend({ pin: PinnedChart, isPinned: z.boolean() }),
+    output: z.object({}),
+    errors: ['invalid-input'],
+  }),
+} as const

@@ -1,0 +1,223 @@
+/** Metrics and alerts with a real cluster, a real database, and broken endpoints. */
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest'
+import { type RunningCluster, startCluster } from '#broker'
+import { ManualClock } from '#broker/base/clock'
+import { silentLogger as logger } from '#broker/base/logger'
+import type { HttpReply } from '#broker/http/http-reply'
+import { type HttpServer, openHttpServer } from '#broker/http/http-server'
+import type { MetricQuery } from '#contract/metrics'
+import { ConnectionId } from '#contract/values'
+import { createFileCipher } from '../platform/headless/file-cipher.ts'
+import { Database } from '../store/database.ts'
+import { connectionsIn, saveConnection } from '../testing/connections-fixture.ts'
+import { Collector } from './metrics/collector.ts'
+import { gridOf, METRICS_SCHEMA, MetricStore } from './metrics/metric-store.ts'
+import { createMetricsService } from './metrics/metrics-service.ts'
+import { readerOf, sourcesOf } from './metrics/scrape.ts'
+
+const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-metrics-'))
+const context = { signal: new AbortController().signal }
+const clock = new ManualClock()
+const connections = connectionsIn(dataDirectory)
+const database = new Database({ dataDirectory, logger, schema: METRICS_SCHEMA })
+const store = new MetricStore(database, { samples: 1_000, summaries: 1_000, series: 1_000 })
+const notifications: string[] = []
+const platform = {
+  dataDirectory,
+  secretCipher: createFileCipher(dataDirectory),
+  notify: ({ title }: { title: string }) => void notifications.push(title),
+}
+const collector = new Collector({ store, platform, clock, logger, connections, localNodes: () => [] })
+const service = createMetricsService(collector, { watch: async function* () {} })
+const posted: unknown[] = []
+let reply: HttpReply | Promise<HttpReply> = { body: '' }
+let cluster: RunningCluster
+let server: HttpServer
+let connectionId: ConnectionId
+
+beforeAll(async () => {
+  cluster = await startCluster({ brokers: 1, combined: true })
+  connectionId = await saveConnection(connections, cluster.bootstrap)
+  server = await openHttpServer({
+    port: 0,
+    origins: 'none',
+    logger,
+    routes: [
+      { method: 'GET', path: '/*', handle: () => reply },
+      {
+        method: 'POST',
+        path: '/*',
+        handle: async (request) => {
+          posted.push(await request.json())
+          return reply
+        },
+      },
+    ],
+  })
+})
+afterAll(async () => {
+  await collector.dispose()
+  await server.close()
+  await connections.dispose()
+  await database.close()
+  await cluster.stop()
+  fs.rmSync(dataDirectory, { recursive: true, force: true })
+})
+
+const fakeUrl = () => `http://127.0.0.1:${server.port}/secret-path`
+const add = (node: string, kind: 'jolokia' | 'prometheus', url: string) =>
+  service.addEndpoint(
+    { connectionId, endpoint: { node, kind, url }, login: { user: 'u', password: 'hunter2' } },
+    context,
+  )
+async function nextSample() {
+  clock.advance(10_000)
+  await collector.sample(connectionId)
+}
+async function lastValues(query: MetricQuery, count: number) {
+  const range = { fromMs: clock.nowMs() - 60_000, toMs: clock.nowMs() }
+  const { results } = await service.series({ connectionId, queries: [query], ...range }, context)
+  return results[0]?.lines.map(({ values }) => values.slice(-count))
+}
+
+describe('the collector', () => {
+  it('reads every metric and the same rates with Jolokia and Prometheus', async () => {
+    const url = cluster.supervisor.brokers[0]?.metricsUrl
+    await add('j', 'jolokia', `${url}/jolokia`)
+    await add('p', 'prometheus', `${url}/metrics`)
+    const client = connections.client(connectionId)
+    await client.admin.createTopics([{ name: 'orders', partitionCount: 1, replicationFactor: 1 }])
+    const producer = client.producer()
+    for (const count of [1, 20]) {
+      for (let index = 0; index < count; index += 1)
+        await producer.send({ topic: 'orders', partition: 0, key: null, value: Buffer.alloc(32) })
+      await nextSample()
+    }
+    // A batch with this record has 100 bytes.
+    expect(await lastValues({ metric: 'bytes_in', by: 'node' }, 2)).toEqual([
+      [null, 200],
+      [null, 200],
+    ])
+    expect(await lastValues({ metric: 'requests', by: 'none', item: 'Produce', nodes: ['p'] }, 1)).toEqual([
+      [2],
+    ])
+    expect(await lastValues({ metric: 'leaders', by: 'node' }, 1)).toEqual([[1]])
+    for (const node of ['j', 'p']) {
+      const found = collector
+        .samplerOf(connectionId)
+        .current.filter((sample) => sample.node === node)
+        .map(({ metric }) => metric)
+      expect(
+        [...sourcesOf([]).keys()].filter((id) => !found.includes(id) && id !== 'request_errors'),
+      ).toEqual(['topic_bytes_out'])
+      const {
+        names: [mbean = ''],
+      } = await service.searchMBeans({ connectionId, node, text: 'logendoffset orders' }, context)
+      expect(await service.readMBean({ connectionId, node, mbean }, context)).toEqual([
+        { attribute: 'Value', text: '21', isNumber: true },
+      ])
+      await service.removeEndpoint({ connectionId, node }, context)
+    }
+  })
+
+  it('explains an endpoint that is wrong, gone or slow', async () => {
+    reply = { body: '<html>' }
+    await expect(add('x', 'jolokia', fakeUrl())).rejects.toThrow('did not respond like Jolokia')
+    await expect(add('x', 'prometheus', fakeUrl())).rejects.toThrow('no Prometheus metrics')
+    await expect(add('x', 'prometheus', 'http://127.0.0.1:2')).rejects.toThrow('cannot be reached')
+    reply = { body: 'up 1' }
+    await expect(add('x', 'prometheus', fakeUrl())).rejects.toThrow('no Kafka metrics')
+    reply = { body: Buffer.alloc(17 << 20) }
+    await expect(add('x', 'jolokia', fakeUrl())).rejects.toThrow('more than 16 MiB')
+    reply = new Promise(() => {})
+    await expect(add('x', 'prometheus', fakeUrl())).rejects.toThrow('did not respond in time')
+  })
+
+  it('shows a 64-bit attribute exactly', async () => {
+    reply = { body: '[{"status":200,"value":{"Max":9223372036854775807,"Mean":0.1234567890123456}}]' }
+    const reader = readerOf(
+      { node: 'x', kind: 'jolokia', url: fakeUrl(), authorization: null },
+      context.signal,
+    )
+    expect(await reader.attributes('a:b=c')).toEqual([
+      ['Max', '9223372036854775807'],
+      ['Mean', 0.1234567890123456],
+    ])
+  })
+
+  it('leaves a gap only in the series of a failed endpoint', async () => {
+    const body = 'jvm_memory_used_bytes{area="heap",} 5.0E1\n'
+    reply = { body }
+    await add('x', 'prometheus', fakeUrl())
+    for (const status of [200, 500, 200]) {
+      reply = { status, body }
+      await nextSample()
+    }
+    expect(await lastValues({ metric: 'heap_used', by: 'node', nodes: ['x'] }, 3)).toEqual([[50, null, 50]])
+    expect(await lastValues({ metric: 'brokers', by: 'none' }, 3)).toEqual([[1, 1, 1]])
+  })
+
+  it('sends an alert while samples cannot be stored, and stores no secret as text', async () => {
+    const alerts = collector.alerts.service
+    await alerts.setWebhook({ connectionId, url: fakeUrl() }, context)
+    await alerts.saveRule(
+      {
+        connectionId,
+        rule: {
+          id: 'r',
+          name: 'Few brokers',
+          metric: 'brokers',
+          item: '',
+          comparison: 'below',
+          threshold: 3,
+          forMs: 0,
+          severity: 'critical',
+          isEnabled: true,
+          silencedUntilMs: 0,
+        },
+      },
+      context,
+    )
+    vi.spyOn(database, 'append').mockRejectedValueOnce(new Error('No space left on device'))
+    await nextSample()
+    expect((await service.status({ connectionId }, context)).storageProblem).toContain('No space')
+    expect(notifications).toEqual(['Critical: Few brokers'])
+    await expect.poll(() => posted.at(-1)).toMatchObject({ status: 'firing', value: 1 })
+    await nextSample()
+    expect(await lastValues({ metric: 'brokers', by: 'none' }, 3)).toEqual([[1, null, 1]])
+    expect(JSON.stringify(collector.settings.of(connectionId).webhook)).not.toContain('secret-path')
+    expect(fs.readFileSync(path.join(dataDirectory, 'metrics.json'), 'utf8')).not.toMatch(/hunter2|Basic /)
+  })
+})
+
+describe('the store', () => {
+  it('summarizes samples above its limit, keeps their peaks, and deletes them after 90 days', async () => {
+    const id = ConnectionId.parse('other')
+    const fromMs = clock.nowMs()
+    for (let index = 0; index < 20; index += 1) {
+      const samples = Array.from({ length: 100 }, (_, item) => ({
+        metric: 'group_lag',
+        node: '',
+        item: `g${item}`,
+        seconds: 120,
+        value: index === 3 ? item : 0,
+      }))
+      await store.add(id, { timeMs: fromMs + index * 120_000, samples, events: [] })
+    }
+    await store.tidy(fromMs + 3_600_000)
+    expect((await database.run('FROM metric_samples')).length).toBeLessThanOrEqual(1_000)
+    const { lines, lineCount } = await store.lines(
+      id,
+      { metric: 'group_lag', by: 'item' },
+      gridOf({ fromMs, toMs: fromMs + 19 * 120_000 }),
+    )
+    expect(lineCount).toBe(100)
+    expect(lines.map(({ values }) => Math.max(...values.map(Number)))).toEqual([94, 95, 96, 97, 98, 99])
+    expect(lines[0]?.values).not.toContain(null)
+    await store.tidy(fromMs + 91 * 86_400_000)
+    expect(await database.run('FROM metric_series')).toEqual([])
+  })
+})

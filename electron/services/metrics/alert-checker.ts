@@ -1,0 +1,97 @@
+/** Decides which alerts of one cluster start and end. It has no I/O. */
+import type { Alert, AlertRule, RuleState } from '#contract/alerts'
+import { MAX_PAUSE_MS } from './cluster-sampler.ts'
+import { isSelected, type Sample, seriesKey } from './sample.ts'
+
+const MAX_HISTORY = 200
+
+/** An alert ends after this time without samples. A shorter gap does not end it, because the problem may continue. */
+const MAX_MISSING_MS = 300_000
+
+interface Progress {
+  /** The time since which each series is beyond the threshold. */
+  readonly sinceMs: ReadonlyMap<string, number>
+  readonly hasData: boolean
+  readonly lastDataMs: number
+}
+
+export class AlertChecker {
+  /** Newest first. The array is replaced when it changes. */
+  history: Alert[]
+  readonly #progress = new Map<string, Progress>()
+  #checkedAtMs = 0
+
+  constructor(history: Alert[]) {
+    this.history = history
+  }
+
+  stateOf({ id, isEnabled }: AlertRule): RuleState {
+    if (!isEnabled) return 'off'
+    if (this.#firing(id) !== undefined) return 'firing'
+    const progress = this.#progress.get(id)
+    if (!progress?.hasData) return 'noData'
+    return progress.sinceMs.size > 0 ? 'pending' : 'ok'
+  }
+
+  /** Returns the alerts that have started or are resolved, without those of silenced rules. */
+  check(rules: readonly AlertRule[], samples: readonly Sample[], nowMs: number): Alert[] {
+    // Time without checks does not count for the duration of a rule.
+    if (nowMs < this.#checkedAtMs || nowMs - this.#checkedAtMs > MAX_PAUSE_MS) this.#progress.clear()
+    this.#checkedAtMs = nowMs
+    return rules.flatMap((rule) => {
+      const alert = rule.isEnabled ? this.#checkRule(rule, samples, nowMs) : null
+      return alert === null || nowMs < rule.silencedUntilMs ? [] : [alert]
+    })
+  }
+
+  /** Forgets the progress of a rule and ends its alert. */
+  reset(ruleId: string, nowMs: number): void {
+    this.#progress.delete(ruleId)
+    this.#end(ruleId, nowMs)
+  }
+
+  #checkRule(rule: AlertRule, samples: readonly Sample[], nowMs: number): Alert | null {
+    const { id, name, metric, severity } = rule
+    const query = { metric, item: rule.item || undefined }
+    const selected = samples.filter((sample) => isSelected(query, sample))
+    const excess = ({ value }: Sample) =>
+      rule.comparison === 'above' ? value - rule.threshold : rule.threshold - value
+    const beyond = selected.filter((sample) => excess(sample) > 0).sort((a, b) => excess(b) - excess(a))
+    const before = this.#progress.get(id)
+    const sinceMs = new Map(beyond.map(seriesKey).map((key) => [key, before?.sinceMs.get(key) ?? nowMs]))
+    const hasData = selected.length > 0
+    const lastDataMs = hasData ? nowMs : (before?.lastDataMs ?? nowMs)
+    this.#progress.set(id, { sinceMs, hasData, lastDataMs })
+    if (nowMs - lastDataMs > MAX_MISSING_MS) this.#end(id, lastDataMs)
+    if (beyond.length === 0) return hasData ? this.#end(id, nowMs) : null
+    const worst = beyond.find((sample) => nowMs - (sinceMs.get(seriesKey(sample)) ?? nowMs) >= rule.forMs)
+    if (worst === undefined || this.#firing(id) !== undefined) return null
+    const subject = [worst.item, worst.node.replace(/^\d+$/, 'broker $&')].filter(Boolean).join(' on ')
+    const alert = {
+      ruleId: id,
+      name,
+      metric,
+      severity,
+      subject,
+      value: worst.value,
+      startedAtMs: nowMs,
+      endedAtMs: null,
+    }
+    this.history = [alert, ...this.history].filter(
+      ({ endedAtMs }, index) => index < MAX_HISTORY || endedAtMs === null,
+    )
+    return alert
+  }
+
+  #firing(ruleId: string): Alert | undefined {
+    return this.history.find((alert) => alert.ruleId === ruleId && alert.endedAtMs === null)
+  }
+
+  #end(ruleId: string, endedAtMs: number): Alert | null {
+    const firing = this.#firing(ruleId)
+    if (firing === undefined) return null
+    const ended = { ...firing, endedAtMs }
+    this.history = this.history.map((alert) => (alert === firing ? ended : alert))
+    return ended
+  }
+}

@@ -1,0 +1,155 @@
+/** The alerts area: checks rules, keeps the history, and sends notifications. */
+import { type Clock, delay } from '#broker/base/clock'
+import { describeError, type Logger } from '#broker/base/logger'
+import { MIB } from '#broker/base/units'
+import type { AppServices } from '#contract'
+import type { Alert, AlertRule } from '#contract/alerts'
+import type { ConnectionId } from '#contract/values'
+import type { Platform } from '../../platform/platform.ts'
+import { AlertChecker } from './alert-checker.ts'
+import { requestText } from './http-text.ts'
+import type { MetricsSettings } from './metrics-settings.ts'
+import { prometheusRules } from './promql.ts'
+import { definitionOf, type Sample } from './sample.ts'
+
+const WEBHOOK_RETRY_DELAYS_MS = [2_000, 5_000] as const
+
+export interface AlertsOptions {
+  readonly settings: MetricsSettings
+  readonly platform: Pick<Platform, 'secretCipher' | 'notify'>
+  readonly clock: Clock
+  readonly logger: Logger
+  readonly nameOf: (id: ConnectionId) => string
+  readonly signal: AbortSignal
+}
+
+export class Alerts {
+  readonly #options: AlertsOptions
+  readonly #checkers = new Map<ConnectionId, AlertChecker>()
+  readonly #webhookProblems = new Map<ConnectionId, string>()
+
+  constructor(options: AlertsOptions) {
+    this.#options = options
+  }
+
+  readonly service: AppServices['alerts'] = {
+    list: async ({ connectionId }) => {
+      const { rules, webhook } = this.#options.settings.of(connectionId)
+      const checker = this.#checkerOf(connectionId)
+      return {
+        rules: rules.map((rule) => ({ ...rule, state: checker.stateOf(rule) })),
+        history: checker.history,
+        webhook: webhook && { host: webhook.host, problem: this.#webhookProblems.get(connectionId) ?? null },
+        hasDesktopNotifications: this.#options.platform.notify !== null,
+      }
+    },
+    saveRule: async ({ connectionId, rule }) => {
+      const { settings } = this.#options
+      const { rules } = settings.of(connectionId)
+      const before = rules.find(({ id }) => id === rule.id)
+      settings.update(connectionId, {
+        rules: before === undefined ? [...rules, rule] : rules.map((one) => (one === before ? rule : one)),
+      })
+      if (before !== undefined && conditionOf(before) !== conditionOf(rule))
+        this.#reset(connectionId, rule.id)
+      return {}
+    },
+    deleteRule: async ({ connectionId, id }) => {
+      const { settings } = this.#options
+      settings.update(connectionId, {
+        rules: settings.of(connectionId).rules.filter((rule) => rule.id !== id),
+      })
+      this.#reset(connectionId, id)
+      return {}
+    },
+    setWebhook: async ({ connectionId, url }) => {
+      const { settings, platform, nameOf } = this.#options
+      if (url !== null)
+        await this.#post(url, {
+          status: 'test',
+          text: `Loupe will send the alerts of ${nameOf(connectionId)} here.`,
+        })
+      const webhook =
+        url === null
+          ? null
+          : { host: new URL(url).host, encryptedUrl: await platform.secretCipher.encrypt(url) }
+      settings.update(connectionId, { webhook })
+      this.#webhookProblems.delete(connectionId)
+      return {}
+    },
+    exportRules: async ({ connectionId }) => ({
+      yaml: prometheusRules(this.#options.settings.of(connectionId).rules),
+    }),
+  }
+
+  /** Sends the notifications before it saves the history, so that alerts also work with a full disk. */
+  check(id: ConnectionId, samples: readonly Sample[], timeMs: number): void {
+    const { settings, platform, nameOf } = this.#options
+    const checker = this.#checkerOf(id)
+    const { history } = checker
+    for (const alert of checker.check(settings.of(id).rules, samples, timeMs)) {
+      const cluster = nameOf(id)
+      const { title, body } = messageOf(alert, cluster)
+      platform.notify?.({ title, body })
+      const status = alert.endedAtMs === null ? 'firing' : 'resolved'
+      this.#sendToWebhook(id, { status, text: `${title}. ${body}`, cluster, ...alert }).then(
+        () => this.#webhookProblems.delete(id),
+        (error: unknown) => this.#webhookProblems.set(id, describeError(error)),
+      )
+    }
+    if (checker.history !== history) this.#saveHistory(id)
+  }
+
+  #reset(id: ConnectionId, ruleId: string): void {
+    this.#checkerOf(id).reset(ruleId, this.#options.clock.nowMs())
+    this.#saveHistory(id)
+  }
+
+  #saveHistory(id: ConnectionId): void {
+    try {
+      this.#options.settings.update(id, { history: this.#checkerOf(id).history })
+    } catch (error) {
+      this.#options.logger.warn('the history of alerts was not saved', { error: describeError(error) })
+    }
+  }
+
+  #checkerOf(id: ConnectionId): AlertChecker {
+    const checker = this.#checkers.get(id) ?? new AlertChecker(this.#options.settings.of(id).history)
+    this.#checkers.set(id, checker)
+    return checker
+  }
+
+  async #sendToWebhook(id: ConnectionId, message: object): Promise<void> {
+    const { settings, platform, clock, signal } = this.#options
+    const { webhook } = settings.of(id)
+    if (webhook === null) return
+    const url = await platform.secretCipher.decrypt(webhook.encryptedUrl)
+    for (const delayMs of WEBHOOK_RETRY_DELAYS_MS) {
+      try {
+        return await this.#post(url, message)
+      } catch {
+        await delay(clock, delayMs, signal) // only the error of the last attempt is reported
+      }
+    }
+    await this.#post(url, message)
+  }
+
+  #post(url: string, json: object): Promise<void> {
+    return requestText({ url, json, maxBytes: MIB, signal: this.#options.signal }, () => {})
+  }
+}
+
+function conditionOf({ metric, item, comparison, threshold, isEnabled }: AlertRule): string {
+  return JSON.stringify([metric, item, comparison, threshold, isEnabled])
+}
+
+function messageOf({ name, metric, severity, subject, value, endedAtMs }: Alert, cluster: string) {
+  if (endedAtMs !== null)
+    return { title: `Resolved: ${name}`, body: `${cluster} is within the threshold again.` }
+  const { unit } = definitionOf(metric)
+  const amount = `${Number(value.toFixed(2))}${unit === 'count' ? '' : ` ${unit}`}`
+  return {
+    title: `${severity === 'critical' ? 'Critical' : 'Warning'}: ${name}`,
+    body: `${[cluster, subject].filter(Boolean).join(', ')}: ${amount}`,
+  }
+}

@@ -1,0 +1,171 @@
+/** Takes the samples of one cluster. Each source can fail without the others, and then leaves a gap. */
+import type { KafkaClient } from '#broker'
+import type { Clock } from '#broker/base/clock'
+import { describeError } from '#broker/base/logger'
+import { METRICS_INTERVAL_MS } from '#contract/metrics'
+import {
+  type HistorySample,
+  historySamples,
+  type Metadata,
+  metadataEvents,
+  metadataSamples,
+  sizeSamples,
+  type UntimedEvent,
+} from './admin-samples.ts'
+import type { Endpoint } from './endpoint-reader.ts'
+import type { TimedSample } from './metric-store.ts'
+import { largestItems, type Sample, seriesKey } from './sample.ts'
+import { readerOf, type Scrape, samplesOf, scrapeOf, sourcesOf } from './scrape.ts'
+
+const ADMIN_TIMEOUT_MS = 4_000
+
+/** DescribeLogDirs lists every replica, so it is sent only with every sixth sample. */
+const SAMPLES_PER_SIZE = 6
+
+/** The metadata of a large cluster is read less often: on average, this number of partitions per sample. */
+const PARTITIONS_PER_SAMPLE = 10_000
+
+/** The history of a large or slow cluster is sampled less often. Its values are current for this time. */
+const MAX_HISTORY_AGE_MS = 300_000
+
+/** After a longer pause, the app was suspended, the cluster was disconnected, or the clock has changed. */
+export const MAX_PAUSE_MS = 3.5 * METRICS_INTERVAL_MS
+
+export interface ClusterSources {
+  readonly clock: Clock
+  /** @throws AppError not-connected. */
+  readonly client: () => KafkaClient
+  readonly endpoints: () => Promise<readonly Endpoint[]>
+  /** The ids of pinned charts and of metrics with rules. */
+  readonly watchedIds: () => readonly string[]
+  readonly signal: AbortSignal
+}
+
+export class ClusterSampler {
+  sampledAtMs: number | null = null
+  clusterProblem: string | null = null
+  /** By node. */
+  readonly endpointProblems = new Map<string, string>()
+  readonly #sources: ClusterSources
+  /** The latest samples by source, and the keys of those that were stored. */
+  readonly #latest = new Map<
+    string,
+    { readonly timeMs: number; readonly samples: readonly Sample[]; readonly keys: ReadonlySet<string> }
+  >()
+  #scrapes = new Map<string, Scrape>()
+  #metadata: Metadata | null = null
+  #history: HistorySample | null = null
+  #round = 0
+
+  constructor(sources: ClusterSources) {
+    this.#sources = sources
+  }
+
+  /** The latest value of every series, including those that are too small to be stored. */
+  get current(): Sample[] {
+    if (this.#isPaused) return []
+    return [...this.#latest.values()].flatMap(({ samples }) => samples)
+  }
+
+  /** The next sample includes these values. */
+  addHistory(history: HistorySample): void {
+    this.#history = history
+  }
+
+  async sample() {
+    const timeMs = this.#sources.clock.nowMs()
+    if (this.#isPaused) {
+      this.#latest.clear()
+      this.#scrapes.clear()
+      this.#metadata = null
+    }
+    const events: UntimedEvent[] = []
+    const [admin, endpoints] = await Promise.all([this.#readAdmin(events), this.#readEndpoints()])
+    const fresh = new Map([...admin, ['endpoints', endpoints]])
+    if (this.#history !== null) {
+      fresh.set('history', historySamples(this.#history, [...(this.#metadata?.topics.keys() ?? [])]))
+      const ids = this.#history.rebalancedGroupIds
+      if (ids.length > 0)
+        events.push({
+          tone: 'neutral',
+          text: `${ids.length === 1 ? ids[0] : `${ids.length} groups`} rebalanced`,
+        })
+      this.#history = null
+    } else if (timeMs - (this.#latest.get('history')?.timeMs ?? 0) > MAX_HISTORY_AGE_MS)
+      this.#latest.delete('history')
+    this.sampledAtMs = timeMs
+    this.#round += 1
+    return {
+      timeMs,
+      events,
+      samples: [...fresh].flatMap(([source, samples]) => this.#replace(source, samples, timeMs)),
+    }
+  }
+
+  get #isPaused(): boolean {
+    const pauseMs = this.#sources.clock.nowMs() - (this.sampledAtMs ?? 0)
+    return pauseMs < 0 || pauseMs > MAX_PAUSE_MS
+  }
+
+  #replace(source: string, samples: readonly Sample[], timeMs: number): TimedSample[] {
+    const before = this.#latest.get(source)
+    const seconds = Math.floor(timeMs / 1_000) - Math.floor((before?.timeMs ?? timeMs) / 1_000)
+    const stored = largestItems(samples)
+    this.#latest.set(source, { timeMs, samples, keys: new Set(stored.map(seriesKey)) })
+    return stored.map((sample) => ({ ...sample, seconds: before?.keys.has(seriesKey(sample)) ? seconds : 0 }))
+  }
+
+  async #readAdmin(events: UntimedEvent[]): Promise<ReadonlyMap<string, readonly Sample[]>> {
+    const fresh = new Map<string, readonly Sample[]>()
+    const partitionCount =
+      this.#latest.get('metadata')?.samples.find(({ metric }) => metric === 'partitions')?.value ?? 0
+    const stride = Math.min(SAMPLES_PER_SIZE, 1 + Math.floor(partitionCount / PARTITIONS_PER_SAMPLE))
+    if (this.#round % stride !== 0) return fresh
+    const options = { signal: this.#sources.signal, timeoutMs: ADMIN_TIMEOUT_MS }
+    try {
+      const client = this.#sources.client()
+      const metadata = await client.metadata({ fresh: true, ...options })
+      if (this.#metadata !== null) events.push(...metadataEvents(this.#metadata, metadata))
+      this.#metadata = metadata
+      this.clusterProblem = null
+      fresh.set('metadata', metadataSamples(metadata))
+      if (this.#round % (stride * SAMPLES_PER_SIZE) === 0 || !this.#latest.has('sizes')) {
+        // Some managed clusters do not support this request. They have no sizes.
+        const logDirs = await client.admin
+          .describeLogDirs(
+            metadata.brokers.map(({ brokerId }) => brokerId),
+            options,
+          )
+          .catch(() => [])
+        fresh.set('sizes', sizeSamples(logDirs))
+      }
+    } catch (error) {
+      this.clusterProblem = describeError(error)
+      for (const source of ['metadata', 'sizes', 'history']) this.#latest.delete(source)
+    }
+    return fresh
+  }
+
+  async #readEndpoints(): Promise<Sample[]> {
+    const { clock, signal, endpoints, watchedIds } = this.#sources
+    const sources = sourcesOf(watchedIds())
+    const previous = this.#scrapes
+    this.#scrapes = new Map()
+    const read = async (endpoint: Endpoint) => {
+      const key = `${endpoint.node}\n${endpoint.url}`
+      try {
+        const scrape = scrapeOf(await readerOf(endpoint, signal).read(sources), clock.monotonicMs())
+        this.#scrapes.set(key, scrape)
+        this.endpointProblems.delete(endpoint.node)
+        return samplesOf(previous.get(key), scrape)
+      } catch (error) {
+        this.endpointProblems.set(
+          endpoint.node,
+          error instanceof Error ? error.message : describeError(error),
+        )
+        return []
+      }
+    }
+    return (await Promise.all((await endpoints()).map(read))).flat() // at most 100 endpoints
+  }
+}

@@ -1,0 +1,155 @@
+/** Samples the metrics of all connected clusters in the background, checks their alerts, and stores the samples. */
+import { setMaxListeners } from 'node:events'
+import type { KafkaClient } from '#broker'
+import type { Clock } from '#broker/base/clock'
+import { describeError, type Logger } from '#broker/base/logger'
+import { METRICS_INTERVAL_MS } from '#contract/metrics'
+import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
+import type { Platform } from '../../platform/platform.ts'
+import { Alerts } from './alerts.ts'
+import { ClusterSampler } from './cluster-sampler.ts'
+import type { Endpoint } from './endpoint-reader.ts'
+import type { MetricStore } from './metric-store.ts'
+import { MetricsSettings } from './metrics-settings.ts'
+
+/** Old samples are summarized every hour. The first time is earlier, because many sessions are short. */
+const TIDY_INTERVAL_MS = 3_600_000
+const FIRST_TIDY_MS = 300_000
+
+/** Rates of a shorter interval would be imprecise. */
+const MIN_INTERVAL_MS = 2_000
+
+export interface CollectorOptions {
+  readonly store: MetricStore
+  readonly platform: Pick<Platform, 'dataDirectory' | 'secretCipher' | 'notify'>
+  readonly clock: Clock
+  readonly logger: Logger
+  readonly connections: {
+    profiles(): readonly { readonly id: ConnectionId }[]
+    connectedIds(): readonly ConnectionId[]
+    client(id: ConnectionId): KafkaClient
+    nameOf(id: ConnectionId): string
+  }
+  readonly localNodes: () => readonly {
+    readonly nodeId: number
+    readonly isBroker: boolean
+    readonly metricsUrl: string
+  }[]
+}
+
+export class Collector {
+  readonly options: CollectorOptions
+  readonly settings: MetricsSettings
+  readonly alerts: Alerts
+  /** Why the last sample was not stored, or null. */
+  storageProblem: string | null = null
+  /** The time of the last sample whose write has ended. */
+  readonly finishedAtMs = new Map<ConnectionId, number | null>()
+  readonly #samplers = new Map<ConnectionId, ClusterSampler>()
+  readonly #running = new Map<ConnectionId, Promise<void>>()
+  readonly #abort = new AbortController()
+  readonly #cancelTimers: readonly (() => void)[]
+
+  constructor(options: CollectorOptions) {
+    const { platform, clock, logger, connections } = options
+    this.options = options
+    this.settings = new MetricsSettings(platform.dataDirectory, logger)
+    const { signal } = this.#abort
+    setMaxListeners(0, signal) // each request to an endpoint listens
+    this.alerts = new Alerts({
+      ...options,
+      settings: this.settings,
+      nameOf: (id) => connections.nameOf(id),
+      signal,
+    })
+    const tidy = () =>
+      void this.#tidy().catch((error: unknown) =>
+        logger.warn('old metrics were not deleted', { error: describeError(error) }),
+      )
+    this.#cancelTimers = [
+      clock.every(METRICS_INTERVAL_MS, () => {
+        for (const id of connections.connectedIds()) void this.sample(id)
+      }),
+      clock.after(FIRST_TIDY_MS, tidy),
+      clock.every(TIDY_INTERVAL_MS, tidy),
+    ]
+  }
+
+  samplerOf(id: ConnectionId): ClusterSampler {
+    const sampler =
+      this.#samplers.get(id) ??
+      new ClusterSampler({
+        clock: this.options.clock,
+        client: () => this.options.connections.client(id),
+        endpoints: () => this.endpointsOf(id),
+        watchedIds: () => {
+          const { pins, rules } = this.settings.of(id)
+          return [...pins.map(({ chart }) => chart), ...rules.map(({ metric }) => metric)]
+        },
+        signal: this.#abort.signal,
+      })
+    this.#samplers.set(id, sampler)
+    return sampler
+  }
+
+  async endpointsOf(id: ConnectionId): Promise<Endpoint[]> {
+    const { localNodes, platform } = this.options
+    if (id === LOCAL_CONNECTION_ID) {
+      return localNodes()
+        .toSorted((a, b) => a.nodeId - b.nodeId)
+        .map(({ nodeId, isBroker, metricsUrl }) => ({
+          node: isBroker ? String(nodeId) : `controller ${nodeId}`,
+          kind: 'jolokia',
+          url: `${metricsUrl}/jolokia`,
+          authorization: null,
+        }))
+    }
+    const endpoints: Endpoint[] = []
+    for (const { encryptedAuthorization: encrypted, ...endpoint } of this.settings.of(id).endpoints) {
+      // If the key has changed, the endpoint rejects the request, and the page asks to check the login.
+      const authorization =
+        encrypted === null ? null : await platform.secretCipher.decrypt(encrypted).catch(() => null)
+      endpoints.push({ ...endpoint, authorization })
+    }
+    return endpoints
+  }
+
+  /** Takes a sample, or waits for the sample in progress. Never rejects. */
+  sample(id: ConnectionId): Promise<void> {
+    const running = this.#running.get(id) ?? this.#sample(id).finally(() => this.#running.delete(id))
+    this.#running.set(id, running)
+    return running
+  }
+
+  async dispose(): Promise<void> {
+    for (const cancel of this.#cancelTimers) cancel()
+    this.#abort.abort()
+    await Promise.all(this.#running.values()) // one for each connection
+  }
+
+  async #sample(id: ConnectionId): Promise<void> {
+    const { store, clock, logger } = this.options
+    const sampler = this.samplerOf(id)
+    if (Math.abs(clock.nowMs() - (sampler.sampledAtMs ?? 0)) < MIN_INTERVAL_MS) return
+    try {
+      const batch = await sampler.sample()
+      if (this.#abort.signal.aborted) return
+      this.alerts.check(id, sampler.current, batch.timeMs)
+      await store.add(id, batch)
+      this.storageProblem = null
+    } catch (error) {
+      if (this.storageProblem === null)
+        logger.warn('metrics were not stored', { error: describeError(error) })
+      this.storageProblem = describeError(error)
+    }
+    this.finishedAtMs.set(id, sampler.sampledAtMs)
+  }
+
+  async #tidy(): Promise<void> {
+    const { store, clock, connections } = this.options
+    const ids = connections.profiles().map(({ id }) => id)
+    for (const id of this.#samplers.keys()) if (!ids.includes(id)) this.#samplers.delete(id)
+    this.settings.keepOnly(ids)
+    await store.tidy(clock.nowMs())
+  }
+}

@@ -1,0 +1,60 @@
+/** HTTP requests to metrics endpoints and webhooks, with limits for time and size. */
+import { describeError } from '#broker/base/logger'
+import { MIB } from '#broker/base/units'
+import { AppError } from '#contract/errors'
+
+const TIMEOUT_MS = 8_000
+
+export interface TextRequest {
+  readonly url: string
+  readonly authorization?: string | null
+  /** The body of a POST request. Default: a GET request. */
+  readonly json?: object
+  readonly maxBytes: number
+  readonly signal: AbortSignal
+}
+
+/** Passes the response to `onText` in parts. @throws AppError broker-error. The message has only the host of the address. */
+export async function requestText(
+  { url, authorization, json, maxBytes, signal }: TextRequest,
+  onText: (text: string) => void,
+): Promise<void> {
+  const { host, username, password } = new URL(url)
+  if (username + password !== '')
+    throw new AppError('invalid-input', 'Remove the user and the password from the address.')
+  const failure = (problem: string) => new AppError('broker-error', `${host} ${problem}.`)
+  const ended = new AbortController()
+  const abort = () => ended.abort()
+  const timer = setTimeout(abort, signal.aborted ? 0 : TIMEOUT_MS)
+  signal.addEventListener('abort', abort)
+  try {
+    const response = await fetch(url, {
+      ...(json === undefined ? {} : { method: 'POST', body: JSON.stringify(json) }),
+      headers: { 'content-type': 'application/json', ...(authorization ? { authorization } : {}) },
+      redirect: 'manual',
+      signal: ended.signal,
+    })
+    if (!response.ok) {
+      await response.body?.cancel()
+      throw failure(
+        `responded with HTTP status ${response.status}${response.status === 401 ? '. Check the user and the password' : ''}`,
+      )
+    }
+    const decoder = new TextDecoder()
+    let sizeBytes = 0
+    for await (const chunk of response.body ?? []) {
+      sizeBytes += chunk.length
+      if (sizeBytes > maxBytes) throw failure(`sent more than ${maxBytes / MIB} MiB`)
+      onText(decoder.decode(chunk, { stream: true }))
+    }
+  } catch (error) {
+    if (error instanceof AppError) throw error
+    if (ended.signal.aborted) throw failure('did not respond in time')
+    throw failure(
+      `cannot be reached: ${describeError(error instanceof Error ? (error.cause ?? error) : error)}`,
+    )
+  } finally {
+    clearTimeout(timer)
+    signal.removeEventListener('abort', abort)
+  }
+}

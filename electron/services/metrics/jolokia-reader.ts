@@ -1,0 +1,88 @@
+import { z } from 'zod'
+import { MIB } from '#broker/base/units'
+import { parseObjectName } from '#broker/metrics/object-name'
+import { flatAttributes } from '#broker/metrics/prometheus'
+import { AppError } from '#contract/errors'
+import type { MBeanSource } from '#contract/metric-catalog'
+import type { Endpoint, EndpointReader } from './endpoint-reader.ts'
+import { requestText } from './http-text.ts'
+
+const MAX_RESPONSE_BYTES = 16 * MIB
+
+const Responses = z.array(z.object({ status: z.number(), value: z.unknown().optional() }))
+
+/** Strings, and numbers. Integers that are too long for a double are in the group. */
+const JSON_VALUES = /"[^"\\]*(?:\\.[^"\\]*)*"|(-?\d{16,})(?![\d.eE])|[-\d.eE+]+/g
+
+/** Reads MBeans from a Jolokia agent, with one bulk request for each call. */
+export function jolokiaReader(endpoint: Endpoint, signal: AbortSignal): EndpointReader {
+  const send = async (requests: readonly object[], { isExact } = { isExact: false }) => {
+    const url = new URL(endpoint.url)
+    if (!url.pathname.endsWith('/')) url.pathname += '/' // the JVM agent requires it
+    let text = ''
+    await requestText(
+      { ...endpoint, url: url.href, json: requests, maxBytes: MAX_RESPONSE_BYTES, signal },
+      (part) => {
+        text += part
+      },
+    )
+    try {
+      let json: unknown = JSON.parse(text)
+      if (isExact)
+        json = JSON.parse(text.replace(JSON_VALUES, (all, long) => (long === undefined ? all : `"${all}"`)))
+      return Responses.parse(json).map(({ status, value }): object =>
+        status === 200 && typeof value === 'object' ? (value ?? {}) : {},
+      )
+    } catch (error) {
+      throw new AppError(
+        'broker-error',
+        `${url.host} did not respond like Jolokia. The address usually ends with /jolokia.`,
+        { cause: error },
+      )
+    }
+  }
+  const read = { type: 'read', config: { ignoreErrors: true } }
+  return {
+    read: async (sources) => {
+      const wanted = new Map<string, string[]>()
+      for (const { mbean, attribute } of sources.values())
+        wanted.set(mbean, [...(wanted.get(mbean) ?? []), attribute])
+      // A dot can belong to the name of an attribute or select a part, so such MBeans are read completely.
+      const values = await send(
+        [...wanted].map(([mbean, attribute]) => ({
+          ...read,
+          mbean,
+          ...(isPattern(mbean) && !attribute.join().includes('.') ? { attribute } : {}),
+        })),
+      )
+      const byMBean = new Map([...wanted.keys()].map((mbean, index) => [mbean, values[index]]))
+      return [...sources].flatMap(([metric, source]) =>
+        readingsOf(source, byMBean.get(source.mbean) ?? {}).map((reading) => ({
+          metric,
+          node: endpoint.node,
+          ...reading,
+        })),
+      )
+    },
+    names: async () => {
+      const [names = []] = await send([{ type: 'search', mbean: '*:*' }])
+      return Object.values(names).filter((name) => typeof name === 'string')
+    },
+    attributes: async (mbean) =>
+      (await send([{ ...read, mbean }], { isExact: true })).flatMap(flatAttributes),
+  }
+}
+
+function isPattern(mbean: string): boolean {
+  return /(?<!\\)[*?]/.test(mbean)
+}
+
+function readingsOf({ mbean, attribute, itemKey }: MBeanSource, response: object) {
+  return Object.entries(isPattern(mbean) ? response : { [mbean]: response }).flatMap(([name, attributes]) => {
+    if (typeof attributes !== 'object' || attributes === null) return []
+    const value: unknown =
+      Reflect.get(attributes, attribute) ?? flatAttributes(attributes).find(([key]) => key === attribute)?.[1]
+    const item = itemKey === undefined ? '' : (parseObjectName(name)?.properties[itemKey] ?? '')
+    return typeof value === 'number' ? [{ item, value }] : []
+  })
+}

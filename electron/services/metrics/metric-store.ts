@@ -1,0 +1,238 @@
+/**
+ * Stores samples in DuckDB: all samples for 7 days, and one summary per 10 minutes for 90 days. DuckDB also
+ * down-samples, in its own threads. Times are seconds since 1970.
+ */
+import { AppError } from '#contract/errors'
+import { METRICS_INTERVAL_MS, type MetricEvent, type MetricLines, type MetricQuery } from '#contract/metrics'
+import type { ConnectionId } from '#contract/values'
+import type { Database } from '../../store/database.ts'
+import { definitionOf, isSelected, type Sample, seriesKey } from './sample.ts'
+
+/** `seconds` is the time since the previous sample of the series, or 0 after a gap. */
+export const METRICS_SCHEMA = `
+CREATE TABLE IF NOT EXISTS metric_series (id INTEGER, connection VARCHAR, metric VARCHAR, node VARCHAR, item VARCHAR);
+CREATE TABLE IF NOT EXISTS metric_samples (time UINTEGER, seconds INTEGER, series INTEGER, value DOUBLE);
+CREATE TABLE IF NOT EXISTS metric_summaries (time UINTEGER, seconds INTEGER, series INTEGER, value DOUBLE, low DOUBLE, high DOUBLE);
+CREATE TABLE IF NOT EXISTS metric_events (time UINTEGER, connection VARCHAR, tone VARCHAR, text VARCHAR);
+`
+
+const POINTS =
+  '(SELECT *, value AS low, value AS high FROM metric_samples UNION ALL SELECT * FROM metric_summaries)'
+
+const DAY_S = 86_400
+const FULL_DETAIL_S = 7 * DAY_S
+const RETENTION_S = 90 * DAY_S
+const SUMMARY_S = 600
+/** The page draws up to 300 points without reducing them again. */
+const MAX_POINTS = 290
+const MAX_LINES = 6
+export const MAX_EVENTS = 200
+
+/** Limits of all connections together. Above them, samples are summarized earlier, and summaries are deleted earlier. */
+const LIMITS = { samples: 40_000_000, summaries: 10_000_000, series: 100_000 }
+
+export interface TimedSample extends Sample {
+  readonly seconds: number
+}
+
+interface Range {
+  readonly fromMs: number
+  readonly toMs: number
+}
+
+/** The points of a chart. Point `index` has the samples from `fromS + index * stepS` on. */
+export interface Grid {
+  readonly fromS: number
+  readonly stepS: number
+  readonly count: number
+}
+
+interface StoredSeries extends Omit<Sample, 'value'> {
+  readonly id: number
+  readonly connection: string
+}
+
+/** The start is a multiple of the step, so that points keep their values when the range moves. @throws AppError invalid-input. */
+export function gridOf({ fromMs, toMs }: Range): Grid {
+  if (toMs <= fromMs || fromMs < 0) throw new AppError('invalid-input', 'The range must end after its start.')
+  const stepMs = Math.ceil((toMs - fromMs) / MAX_POINTS / METRICS_INTERVAL_MS) * METRICS_INTERVAL_MS
+  const first = Math.floor(fromMs / stepMs)
+  return {
+    fromS: (first * stepMs) / 1_000,
+    stepS: stepMs / 1_000,
+    count: Math.floor(toMs / stepMs) - first + 1,
+  }
+}
+
+export class MetricStore {
+  readonly #database: Database
+  readonly #limits: typeof LIMITS
+  #series: Promise<Map<string, StoredSeries>> | null = null
+  #nextId = 0
+  #lastWrite: Promise<unknown> = Promise.resolve()
+
+  constructor(database: Database, limits = LIMITS) {
+    this.#database = database
+    this.#limits = limits
+  }
+
+  add(
+    connection: ConnectionId,
+    batch: {
+      readonly timeMs: number
+      readonly samples: readonly TimedSample[]
+      readonly events: readonly Omit<MetricEvent, 'timeMs'>[]
+    },
+  ): Promise<void> {
+    return this.#write(async () => {
+      const known = await this.#knownSeries()
+      const keyOf = (sample: Omit<Sample, 'value'>) => `${connection}\n${seriesKey(sample)}`
+      const added = batch.samples
+        .filter((sample) => !known.has(keyOf(sample)))
+        .slice(0, Math.max(0, this.#limits.series - known.size))
+        .map(({ metric, node, item }) => ({ id: this.#nextId++, connection, metric, node, item }))
+      if (added.length > 0)
+        await this.#database.append(
+          'metric_series',
+          added.map((series) => Object.values(series)),
+        )
+      for (const series of added) known.set(keyOf(series), series)
+      const time = Math.floor(batch.timeMs / 1_000)
+      const rows = batch.samples.flatMap((sample) => {
+        const id = known.get(keyOf(sample))?.id
+        // Values with few decimals compress well.
+        return id === undefined
+          ? []
+          : [[time, sample.seconds, id, Math.round(sample.value * 1_000) / 1_000] as const]
+      })
+      if (rows.length > 0)
+        await this.#database.append(
+          'metric_samples',
+          rows.sort((a, b) => a[2] - b[2]),
+        )
+      if (batch.events.length > 0)
+        await this.#database.append(
+          'metric_events',
+          batch.events.map(({ tone, text }) => [time, connection, tone, text]),
+        )
+    })
+  }
+
+  async series(connection: ConnectionId, query: Omit<MetricQuery, 'by'>): Promise<StoredSeries[]> {
+    return [...(await this.#knownSeries()).values()].filter(
+      (series) => series.connection === connection && isSelected(query, series),
+    )
+  }
+
+  async lines(
+    connection: ConnectionId,
+    query: MetricQuery,
+    { fromS, stepS, count }: Grid,
+  ): Promise<Omit<MetricLines, 'current'>> {
+    const ids = (await this.series(connection, query)).map(({ id }) => id)
+    if (ids.length === 0) return { lines: [], lineCount: 0 }
+    const { combine, unit } = definitionOf(query.metric)
+    const worst = combine === 'min' ? 'min(low)' : 'max(high)'
+    const rows = await this.#database.run(
+      `WITH buckets AS (
+         SELECT series, (time::BIGINT - ${fromS}) // ${stepS} AS index, min(time::BIGINT - seconds) AS since,
+           ${unit.endsWith('/s') ? 'avg(value)' : worst} AS value
+         FROM ${POINTS} WHERE time >= ${fromS} AND time < ${fromS + count * stepS} AND series IN (${ids.join()}) GROUP BY ALL
+       ), points AS (
+         SELECT ${query.by === 'none' ? "''" : query.by} AS name, index, min(since) AS since, ${combine}(value) AS value
+         FROM buckets JOIN metric_series ON id = series GROUP BY ALL
+       ), shown AS (
+         SELECT name, count(*) OVER () AS total FROM points GROUP BY name
+         ORDER BY ${combine === 'min' ? 'min(value)' : 'max(value) DESC'}, name LIMIT ${MAX_LINES}
+       )
+       SELECT name, index::DOUBLE AS index, since::DOUBLE AS since, value, total::DOUBLE AS total
+       FROM points JOIN shown USING (name) ORDER BY name, index`,
+    )
+    const lines = new Map<string, (number | null)[]>()
+    for (const { name, index, since, value } of rows) {
+      const values = lines.get(String(name)) ?? Array.from({ length: count }, () => null)
+      lines.set(String(name), values)
+      // A sample also fills the empty points since the previous sample. All other empty points are gaps.
+      const first = Math.max(0, Math.min(Number(index), Math.floor((Number(since) - fromS) / stepS) + 1))
+      for (let place = first; place <= Number(index); place += 1) values[place] ??= Number(value)
+    }
+    return {
+      lines: [...lines].map(([name, values]) => ({ name, values })),
+      lineCount: Number(rows[0]?.['total'] ?? 0),
+    }
+  }
+
+  async events(connection: ConnectionId, { fromMs, toMs }: Range): Promise<MetricEvent[]> {
+    const rows = await this.#database.run(
+      `SELECT time, tone, text FROM metric_events WHERE connection = $1 AND time BETWEEN ${fromMs / 1_000} AND ${toMs / 1_000}
+       ORDER BY time DESC LIMIT ${MAX_EVENTS}`,
+      [connection],
+    )
+    return rows.map(({ time, tone, text }) => ({
+      timeMs: Number(time) * 1_000,
+      tone: tone === 'bad' || tone === 'good' ? tone : 'neutral',
+      text: String(text),
+    }))
+  }
+
+  /** Summarizes and deletes old samples. */
+  tidy(nowMs: number): Promise<void> {
+    return this.#write(async () => {
+      const run = (sql: string) => this.#database.run(sql)
+      const nowS = Math.floor(nowMs / 1_000)
+      const detailS = Math.max(
+        Math.floor((nowS - FULL_DETAIL_S) / SUMMARY_S) * SUMMARY_S,
+        await this.#startWithinLimit('samples'),
+      )
+      // After a crash between these statements, some summaries exist twice. This does not change the charts.
+      await run(`INSERT INTO metric_summaries
+        SELECT max(time), max(time) - min(time::BIGINT - seconds), series, round(avg(value), 3), min(value), max(value)
+        FROM metric_samples WHERE time < ${detailS} GROUP BY series, time // ${SUMMARY_S} ORDER BY 1, 3`)
+      await run(`DELETE FROM metric_samples WHERE time < ${detailS}`)
+      const startS = Math.max(nowS - RETENTION_S, await this.#startWithinLimit('summaries'))
+      for (const table of ['summaries', 'events'])
+        await run(`DELETE FROM metric_${table} WHERE time < ${startS}`)
+      await run(`DELETE FROM metric_series WHERE id NOT IN (SELECT DISTINCT series FROM ${POINTS})`)
+      this.#series = null
+    })
+  }
+
+  /** Returns the time from which the rows of a table are within its limit. */
+  async #startWithinLimit(table: 'samples' | 'summaries'): Promise<number> {
+    const [row] = await this.#database.run(
+      `SELECT max(period + 1)::DOUBLE AS start FROM (
+         SELECT period, sum(count(*)) OVER (ORDER BY period DESC) AS total
+         FROM (SELECT time // ${SUMMARY_S} AS period FROM metric_${table}) GROUP BY period
+       ) WHERE total > ${this.#limits[table]}`,
+    )
+    return Number(row?.['start'] ?? 0) * SUMMARY_S
+  }
+
+  /** Runs writes one after another, so that `tidy` does not delete a new series. Each connection has at most one write. */
+  #write(task: () => Promise<void>): Promise<void> {
+    const result = this.#lastWrite.then(task)
+    this.#lastWrite = result.catch(() => {
+      this.#series = null
+    }) // the caller receives the error
+    return result
+  }
+
+  #knownSeries(): Promise<Map<string, StoredSeries>> {
+    this.#series ??= this.#database.run('SELECT * FROM metric_series').then((rows) => {
+      const known = new Map<string, StoredSeries>()
+      for (const { id, connection, metric, node, item } of rows) {
+        const series = {
+          id: Number(id),
+          connection: String(connection),
+          metric: String(metric),
+          node: String(node),
+          item: String(item),
+        }
+        known.set(`${series.connection}\n${seriesKey(series)}`, series)
+        this.#nextId = Math.max(this.#nextId, series.id + 1)
+      }
+      return known
+    })
+    return this.#series
+  }
+}

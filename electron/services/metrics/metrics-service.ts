@@ -1,0 +1,152 @@
+/** The metrics area: stored series, events, endpoints and the MBean browser. */
+import type { AppServices } from '#contract'
+import { AppError } from '#contract/errors'
+import { combineValues } from '#contract/metric-catalog'
+import { MAX_MBEAN_NAMES, type MetricEvent, type MetricLines } from '#contract/metrics'
+import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
+import type { Collector } from './collector.ts'
+import { gridOf, MAX_EVENTS } from './metric-store.ts'
+import { promqlOf } from './promql.ts'
+import { definitionOf, isSelected } from './sample.ts'
+import { readerOf, sourcesOf } from './scrape.ts'
+
+type Service = AppServices['metrics']
+
+const MAX_ATTRIBUTES = 1_000
+const MAX_ATTRIBUTE_CHARS = 2_000
+const byName = (left: string, right: string) => left.localeCompare(right, 'en', { numeric: true })
+
+export function createMetricsService(collector: Collector, activity: AppServices['activity']): Service {
+  const {
+    settings,
+    options: { store },
+  } = collector
+  return {
+    ...endpointMethods(collector),
+    status: ({ connectionId }) => statusOf(collector, connectionId),
+    series: async ({ connectionId, queries, ...range }, { signal }) => {
+      const grid = gridOf(range)
+      const { current } = collector.samplerOf(connectionId)
+      const results: MetricLines[] = []
+      for (const query of queries) {
+        signal.throwIfAborted()
+        const values = current.filter((sample) => isSelected(query, sample)).map(({ value }) => value)
+        results.push({
+          ...(await store.lines(connectionId, query, grid)),
+          current: values.length === 0 ? null : combineValues(definitionOf(query.metric), values),
+        })
+      }
+      return {
+        timesMs: Array.from({ length: grid.count }, (_, index) => (grid.fromS + index * grid.stepS) * 1_000),
+        results,
+      }
+    },
+    names: async ({ connectionId, metric, by }) =>
+      [...new Set((await store.series(connectionId, { metric })).map((series) => series[by]))].sort(byName),
+    events: async ({ connectionId, ...range }, context) => {
+      const events = await store.events(connectionId, range)
+      for await (const { entries } of activity.watch(
+        { connectionId, search: '', show: 'changes', sinceMs: range.fromMs },
+        context,
+      )) {
+        const changes = entries.filter(({ timeMs, error }) => timeMs <= range.toMs && error === null)
+        events.push(
+          ...changes.map(
+            ({ timeMs, action, objectName }): MetricEvent => ({
+              timeMs,
+              tone: 'neutral',
+              text: `You: ${action} ${objectName}`,
+            }),
+          ),
+        )
+        break
+      }
+      return events.sort((a, b) => a.timeMs - b.timeMs).slice(-MAX_EVENTS)
+    },
+    promql: async ({ queries }) => queries.map(promqlOf),
+    pin: async ({ connectionId, pin, isPinned }) => {
+      const others = settings
+        .of(connectionId)
+        .pins.filter(({ chart, item }) => chart !== pin.chart || item !== pin.item)
+      settings.update(connectionId, { pins: isPinned ? [...others, pin] : others })
+      return {}
+    },
+  }
+}
+
+async function statusOf(collector: Collector, id: ConnectionId) {
+  const sampler = collector.samplerOf(id)
+  if (!collector.finishedAtMs.has(id)) await collector.sample(id)
+  const { current, clusterProblem, endpointProblems } = sampler
+  const countOf = (name: string) => current.find(({ metric }) => metric === name)?.value ?? 0
+  return {
+    sampledAtMs: collector.finishedAtMs.get(id) ?? null,
+    clusterProblem: clusterProblem ?? (current.length === 0 ? 'The cluster is not connected.' : null),
+    storageProblem: collector.storageProblem,
+    underReplicatedCount: countOf('under_replicated_partitions'),
+    offlineCount: countOf('offline_partitions'),
+    endpoints: (await collector.endpointsOf(id)).map(({ node, kind, url }) => ({
+      node,
+      kind,
+      url,
+      problem: endpointProblems.get(node) ?? null,
+    })),
+    pins: collector.settings.of(id).pins,
+  }
+}
+
+function endpointMethods(
+  collector: Collector,
+): Pick<Service, 'searchMBeans' | 'readMBean' | 'addEndpoint' | 'removeEndpoint'> {
+  const { settings, options } = collector
+  const readerFor = async (id: ConnectionId, node: string, signal: AbortSignal) => {
+    const endpoint = (await collector.endpointsOf(id)).find((one) => one.node === node)
+    if (endpoint === undefined) throw new AppError('not-found', `Node ${node} has no metrics address.`)
+    return readerOf(endpoint, signal)
+  }
+  const otherEndpoints = (id: ConnectionId, node: string) =>
+    settings.of(id).endpoints.filter((one) => one.node !== node)
+  return {
+    searchMBeans: async ({ connectionId, node, text }, { signal }) => {
+      const words = text.toLowerCase().split(/[\s,:]+/)
+      const all = await (await readerFor(connectionId, node, signal)).names()
+      const names = all.filter((name) => words.every((word) => name.toLowerCase().includes(word)))
+      // Above the limit, the long names of partitions are omitted first.
+      return {
+        names: names.sort((a, b) => a.length - b.length).slice(0, MAX_MBEAN_NAMES),
+        matchCount: names.length,
+      }
+    },
+    readMBean: async ({ connectionId, node, mbean }, { signal }) => {
+      const attributes = await (await readerFor(connectionId, node, signal)).attributes(mbean)
+      if (attributes.length === 0) throw new AppError('not-found', `Node ${node} does not have this MBean.`)
+      return attributes.slice(0, MAX_ATTRIBUTES).map(([attribute, value]) => {
+        const text = (typeof value === 'string' ? value : JSON.stringify(value)).slice(0, MAX_ATTRIBUTE_CHARS)
+        return { attribute, text, isNumber: text !== '' && Number.isFinite(Number(text)) }
+      })
+    },
+    addEndpoint: async ({ connectionId, endpoint, login }, { signal }) => {
+      if (connectionId === LOCAL_CONNECTION_ID)
+        throw new AppError('invalid-input', 'The local cluster has its own metrics addresses.')
+      const authorization =
+        login && `Basic ${Buffer.from(`${login.user}:${login.password}`).toString('base64')}`
+      const samples = await readerOf({ ...endpoint, authorization }, signal).read(sourcesOf([]))
+      if (samples.length === 0)
+        throw new AppError(
+          'invalid-input',
+          'The address responds, but it has no Kafka metrics with known names. For jmx_exporter, use its example rules for Kafka.',
+        )
+      const encryptedAuthorization =
+        authorization && (await options.platform.secretCipher.encrypt(authorization))
+      settings.update(connectionId, {
+        endpoints: [...otherEndpoints(connectionId, endpoint.node), { ...endpoint, encryptedAuthorization }],
+      })
+      collector.samplerOf(connectionId).endpointProblems.delete(endpoint.node)
+      return {}
+    },
+    removeEndpoint: async ({ connectionId, node }) => {
+      settings.update(connectionId, { endpoints: otherEndpoints(connectionId, node) })
+      return {}
+    },
+  }
+}

@@ -1,0 +1,103 @@
+/** The endpoints, pinned charts, rules and alerts of each connection, in `metrics.json`. */
+import path from 'node:path'
+import { z } from 'zod'
+import type { Logger } from '#broker/base/logger'
+import { Alert, AlertRule } from '#contract/alerts'
+import { AppError } from '#contract/errors'
+import type { MetricId } from '#contract/metric-catalog'
+import { MetricsEndpoint, PinnedChart } from '#contract/metrics'
+import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { JsonStore } from '../../store/json-store.ts'
+
+const ClusterSettings = z.object({
+  endpoints: z.array(MetricsEndpoint.extend({ encryptedAuthorization: z.string().nullable() })),
+  pins: z.array(PinnedChart),
+  rules: z.array(AlertRule),
+  history: z.array(Alert),
+  webhook: z.object({ host: z.string(), encryptedUrl: z.string() }).nullable(),
+})
+type ClusterSettings = z.infer<typeof ClusterSettings>
+
+const LIMITS = [
+  ['endpoints', 100],
+  ['pins', 30],
+  ['rules', 100],
+] as const
+
+function rule(metric: MetricId, name: string, more: Partial<AlertRule> = {}): AlertRule {
+  return {
+    id: metric,
+    name,
+    metric,
+    item: '',
+    comparison: 'above',
+    threshold: 0,
+    forMs: 60_000,
+    severity: 'warning',
+    isEnabled: true,
+    silencedUntilMs: 0,
+    ...more,
+  }
+}
+
+export function defaultRules(id: ConnectionId): AlertRule[] {
+  return [
+    rule('offline_partitions', 'Offline partitions', { severity: 'critical', forMs: 20_000 }),
+    rule('under_min_isr', 'Partitions below min ISR', { severity: 'critical', forMs: 20_000 }),
+    rule('under_replicated_partitions', 'Under-replicated partitions'),
+    rule('handler_idle', 'Busy request handlers', { comparison: 'below', threshold: 30, forMs: 300_000 }),
+    rule('request_time_p99', 'Slow produce requests', { item: 'Produce', threshold: 1_000, forMs: 300_000 }),
+    rule('late_transactions', 'Hanging transactions'),
+    // The local cluster shares its disk with all other files of the user.
+    rule('disk_used', 'Disk almost full', {
+      threshold: 85,
+      forMs: 300_000,
+      isEnabled: id !== LOCAL_CONNECTION_ID,
+    }),
+  ]
+}
+
+export class MetricsSettings {
+  readonly #store: JsonStore<Record<string, ClusterSettings>>
+
+  constructor(dataDirectory: string, logger: Logger) {
+    this.#store = new JsonStore({
+      file: path.join(dataDirectory, 'metrics.json'),
+      schema: z.record(z.string(), ClusterSettings),
+      initial: {},
+      migrations: [],
+      logger,
+    })
+  }
+
+  of(id: ConnectionId): ClusterSettings {
+    return (
+      this.#store.value[id] ?? {
+        endpoints: [],
+        pins: [],
+        rules: defaultRules(id),
+        history: [],
+        webhook: null,
+      }
+    )
+  }
+
+  /** @throws AppError invalid-input above a limit, or the error of the disk. */
+  update(id: ConnectionId, change: Partial<ClusterSettings>): void {
+    for (const [name, limit] of LIMITS) {
+      if ((change[name]?.length ?? 0) > limit)
+        throw new AppError(
+          'invalid-input',
+          `A connection can have at most ${limit} ${name}. Remove one first.`,
+        )
+    }
+    this.#store.save({ ...this.#store.value, [id]: { ...this.of(id), ...change } })
+  }
+
+  /** Removes the settings and secrets of deleted connections. */
+  keepOnly(ids: readonly string[]): void {
+    const entries = Object.entries(this.#store.value)
+    const kept = entries.filter(([id]) => ids.includes(id))
+    if (kept.length < entries.length) this.#store.save(Object.fromEntries(kept))
+  }
+}

@@ -1,0 +1,141 @@
+/** Reads the text format of Prometheus from jmx_exporter, or from `/federate` of a Prometheus server. */
+import { MIB } from '#broker/base/units'
+import {
+  formatObjectName,
+  type Properties,
+  parseObjectName,
+  unescapeQuoted,
+} from '#broker/metrics/object-name'
+import { type PrometheusSeries, prometheusSeriesOf } from '#broker/metrics/prometheus'
+import { AppError } from '#contract/errors'
+import type { MBeanSource } from '#contract/metric-catalog'
+import type { Endpoint, EndpointReader } from './endpoint-reader.ts'
+import { requestText } from './http-text.ts'
+import type { Sample } from './sample.ts'
+
+const MAX_RESPONSE_BYTES = 64 * MIB
+const MAX_LINE_CHARS = 4_096
+const MAX_SERIES = 200_000
+
+/** The MBean browser shows a series as `prometheus:type=NAME,label=value`. A label `type` becomes `_type`. */
+const DOMAIN = 'prometheus'
+
+/** Returns the series of a source. The label value `*` matches any value, and an empty value matches no label. */
+export function selectorOf({ mbean, attribute }: MBeanSource): PrometheusSeries | null {
+  const name = parseObjectName(mbean)
+  if (name === null) return null
+  const { type = '', _type, ...labels } = name.properties
+  if (name.domain === DOMAIN)
+    return { name: type, labels: { topic: '', ...labels, ...(_type === undefined ? {} : { type: _type }) } }
+  const series = prometheusSeriesOf(name, attribute)
+  // The total of a broker has the same name as the series of its topics.
+  return series !== null && type === 'BrokerTopicMetrics'
+    ? { ...series, labels: { topic: '', ...series.labels } }
+    : series
+}
+
+export function prometheusReader(endpoint: Endpoint, signal: AbortSignal): EndpointReader {
+  /** Parses each part as it arrives, so that a large response does not block the thread. */
+  const scan = async (
+    isWanted: (name: string) => boolean,
+    visit: (series: PrometheusSeries, value: string) => void,
+  ) => {
+    let rest = ''
+    let hasSamples = false
+    let count = 0
+    const onText = (text: string) => {
+      const lines = (rest + text).split('\n')
+      rest = (lines.pop() ?? '').slice(0, MAX_LINE_CHARS)
+      for (const line of lines) {
+        const [, name, labels = '', value = ''] =
+          /^([a-zA-Z_:][\w:]*)(\{.*\})? +([-+.\d]\S*|NaN)/.exec(line) ?? []
+        if (name === undefined || line.length >= MAX_LINE_CHARS) continue
+        hasSamples = true
+        if (isWanted(name) && ++count <= MAX_SERIES) visit({ name, labels: parseLabels(labels) }, value)
+      }
+    }
+    await requestText({ ...endpoint, maxBytes: MAX_RESPONSE_BYTES, signal }, onText)
+    onText('\n')
+    if (!hasSamples)
+      throw new AppError(
+        'broker-error',
+        `${new URL(endpoint.url).host} sent no Prometheus metrics. The address usually ends with /metrics.`,
+      )
+  }
+  return {
+    read: async (sources) => {
+      const byName = new Map<string, (PrometheusSeries & { metric: string; itemKey: string })[]>()
+      for (const [metric, source] of sources) {
+        const selector = selectorOf(source)
+        if (selector !== null)
+          byName.set(selector.name, [
+            ...(byName.get(selector.name) ?? []),
+            { ...selector, metric, itemKey: source.itemKey ?? '' },
+          ])
+      }
+      const samples: Sample[] = []
+      await scan(
+        (name) => byName.has(name),
+        ({ name, labels }, value) => {
+          for (const { metric, itemKey, scale = 1, labels: wanted } of byName.get(name) ?? []) {
+            if (matchesLabels(wanted, labels))
+              samples.push({
+                metric,
+                node: labels['instance'] || endpoint.node,
+                item: labelOf(labels, itemKey),
+                value: Number(value) / scale,
+              })
+          }
+        },
+      )
+      return samples
+    },
+    names: async () => {
+      const names: string[] = []
+      await scan(
+        () => true,
+        (series) => names.push(mbeanNameOf(series)),
+      )
+      return names
+    },
+    attributes: async (mbean) => {
+      const attributes: [string, string][] = []
+      await scan(
+        (name) => mbean.includes(name),
+        (series, value) => {
+          if (mbeanNameOf(series) === mbean) attributes[0] = ['Value', value]
+        },
+      )
+      return attributes
+    },
+  }
+}
+
+function mbeanNameOf({ name, labels: { type, ...labels } }: PrometheusSeries): string {
+  return formatObjectName({
+    domain: DOMAIN,
+    properties: { ...labels, ...(type === undefined ? {} : { _type: type }), type: name },
+  })
+}
+
+function parseLabels(text: string): Properties {
+  return Object.fromEntries(
+    [...text.matchAll(/\b(\w+)="((?:[^"\\]|\\.)*)"/g)].map(([, key = '', value = '']) => [
+      key,
+      unescapeQuoted(value),
+    ]),
+  )
+}
+
+/** jmx_exporter can convert label names to lower case. */
+function labelOf(labels: Properties, key: string): string {
+  return labels[key] ?? labels[key.toLowerCase()] ?? ''
+}
+
+function matchesLabels(wanted: Properties, labels: Properties): boolean {
+  return Object.entries(wanted).every(([key, value]) => {
+    const actual = labelOf(labels, key)
+    if (key === 'quantile') return Number(actual) === Number(value)
+    return value === '*' ? actual !== '' : actual === value
+  })
+}

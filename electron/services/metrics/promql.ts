@@ -1,0 +1,51 @@
+/** Converts queries and alert rules for Prometheus. */
+import type { AlertRule } from '#contract/alerts'
+import type { MetricQuery } from '#contract/metrics'
+import { selectorOf } from './prometheus-reader.ts'
+import { definitionOf } from './sample.ts'
+
+/** Returns null if Prometheus has no such series. `each` keeps every series that Loupe stores. */
+export function promqlOf({
+  metric,
+  by,
+  item,
+}: Omit<MetricQuery, 'by'> & { readonly by: MetricQuery['by'] | 'each' }): string | null {
+  const { source, prometheus, combine } = definitionOf(metric)
+  const series =
+    source === undefined ? prometheus && { name: prometheus.name, labels: {}, scale: 1 } : selectorOf(source)
+  if (!series) return null
+  const { itemKey, isCounter } = source ?? prometheus ?? {}
+  const labels = { ...series.labels, ...(itemKey === undefined ? {} : { [itemKey]: item ?? '*' }) }
+  const matchers = Object.entries(labels).map(([key, value]) =>
+    value === '*' ? `${key}!=""` : `${key}=${JSON.stringify(value)}`,
+  )
+  if (source?.ignoredItem !== undefined) matchers.push(`${itemKey}!="${source.ignoredItem}"`)
+  const selector = matchers.length === 0 ? series.name : `${series.name}{${matchers.join(',')}}`
+  const isPerNode = source !== undefined || ['leaders', 'replicas', 'broker_size'].includes(metric)
+  const keys = { none: [], node: ['instance'], item: [itemKey], each: [isPerNode && 'instance', itemKey] }[
+    by
+  ].filter(Boolean)
+  const scale = (source?.scale ?? 1) / (series.scale ?? 1)
+  const grouping = keys.length === 0 ? '' : ` by (${keys.join(', ')}) `
+  return `${combine}${grouping}(${isCounter ? `rate(${selector}[1m])` : selector})${scale === 1 ? '' : ` * ${scale}`}`
+}
+
+/** Returns a rule file. Strings are JSON, which is valid YAML. */
+export function prometheusRules(rules: readonly AlertRule[]): string {
+  const entries = rules
+    .filter(({ isEnabled }) => isEnabled)
+    .map(({ name, metric, item, comparison, threshold, forMs, severity }) => {
+      const query = promqlOf({ metric, by: 'each', item: item || undefined })
+      if (query === null)
+        return `      # ${JSON.stringify(name)} is omitted: Kafka has no MBean for this metric.\n`
+      const words = name.match(/[A-Za-z0-9]+/g) ?? []
+      return `      - alert: Kafka${words.map((word) => word.charAt(0).toUpperCase() + word.slice(1)).join('')}
+        expr: ${JSON.stringify(`${query} ${comparison === 'above' ? '>' : '<'} ${threshold}`)}
+        for: ${Math.round(forMs / 1_000)}s
+        labels:
+          severity: ${severity}
+        annotations:
+          summary: ${JSON.stringify(name)}\n`
+    })
+  return `groups:\n  - name: kafka\n    rules:\n${entries.join('')}`
+}

@@ -1,0 +1,49 @@
+import { AppError } from '#contract/errors'
+import { type MetricDefinition, metricDefinitionOf } from '#contract/metric-catalog'
+import type { MetricQuery } from '#contract/metrics'
+
+/** One value of a series. `node` and `item` are empty if the metric does not have them. */
+export interface Sample {
+  readonly metric: string
+  readonly node: string
+  readonly item: string
+  readonly value: number
+}
+
+/** Maximum number of stored topics, groups or APIs in one sample of a metric and a node. */
+export const MAX_ITEMS = 100
+
+export function seriesKey({ metric, node, item }: Omit<Sample, 'value'>): string {
+  return `${metric}\n${node}\n${item}`
+}
+
+/** @throws AppError invalid-input. */
+export function definitionOf(metric: string): MetricDefinition {
+  const definition = metricDefinitionOf(metric)
+  if (definition === null) throw new AppError('invalid-input', `The metric ${metric} does not exist.`)
+  return definition
+}
+
+export function isSelected(
+  { metric, nodes, item }: Omit<MetricQuery, 'by'>,
+  series: Omit<Sample, 'value'>,
+): boolean {
+  return (
+    series.metric === metric &&
+    (item === undefined || series.item === item) &&
+    (nodes?.includes(series.node) ?? true)
+  )
+}
+
+/** Returns the `MAX_ITEMS` largest samples of each metric and node. */
+export function largestItems<T extends Sample>(samples: readonly T[]): T[] {
+  const counts = new Map<string, number>()
+  return samples
+    .toSorted((a, b) => b.value - a.value)
+    .filter(({ metric, node }) => {
+      const key = seriesKey({ metric, node, item: '' })
+      const count = (counts.get(key) ?? 0) + 1
+      counts.set(key, count)
+      return count <= MAX_ITEMS
+    })
+}

@@ -1,0 +1,87 @@
+import { describe, expect, it } from 'vitest'
+import { parse } from 'yaml'
+import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { AlertChecker } from './alert-checker.ts'
+import { defaultRules } from './metrics-settings.ts'
+import { prometheusRules, promqlOf } from './promql.ts'
+import { largestItems, MAX_ITEMS, type Sample } from './sample.ts'
+import { samplesOf, scrapeOf } from './scrape.ts'
+
+const sample = (metric: string, value: number, item = ''): Sample => ({ metric, value, node: '1', item })
+const after10s = (before: Sample[], after: Sample[]) =>
+  samplesOf(scrapeOf(before, 0), scrapeOf(after, 10_000))
+const RULES = defaultRules(LOCAL_CONNECTION_ID)
+
+describe('samples of an endpoint', () => {
+  it('have the rate of a counter, and a gap at its start and restart', () => {
+    expect(after10s([sample('bytes_in', 100)], [sample('bytes_in', 600)])).toEqual([sample('bytes_in', 50)])
+    expect(after10s([sample('bytes_in', 900)], [sample('bytes_in', 600)])).toEqual([])
+    expect(after10s([], [sample('bytes_in', 600), sample('heap_used', Number.NaN)])).toEqual([])
+  })
+
+  it('include the first error of a kind', () => {
+    const none = sample('request_errors', 5, 'NONE')
+    expect(after10s([none], [none, sample('request_errors', 10, 'X')])).toEqual([
+      sample('request_errors', 1, 'X'),
+    ])
+  })
+
+  it('omit the percentiles of an API without requests', () => {
+    const readings = [sample('requests', 5, 'Produce'), sample('request_time_p99', 2_000, 'Produce')]
+    expect(after10s(readings, readings)).toEqual([sample('requests', 0, 'Produce')])
+  })
+
+  it('keep the largest of a thousand topics', () => {
+    const kept = largestItems(
+      Array.from({ length: 1_000 }, (_, index) => sample('topic_size', index, `t${index}`)),
+    )
+    expect(Math.min(...kept.map(({ value }) => value))).toBe(1_000 - MAX_ITEMS)
+  })
+})
+
+describe('a rule with a duration of 20 seconds', () => {
+  /** Returns the number of notifications after each value. */
+  const run = (values: readonly (number | null)[], { stepMs = 10_000, silencedUntilMs = 0 } = {}) => {
+    const checker = new AlertChecker([])
+    const rules = RULES.map((rule) => ({ ...rule, silencedUntilMs }))
+    const counts = values.map(
+      (value, index) =>
+        checker.check(
+          rules,
+          value === null ? [] : [sample('offline_partitions', value)],
+          1e9 + index * stepMs,
+        ).length,
+    )
+    return { counts, history: checker.history }
+  }
+
+  it('ignores a short peak, fires once, survives a gap, and resolves', () => {
+    expect(run([1, 0, 1, 1, 1, 1, null, 1, 0]).counts).toEqual([0, 0, 0, 0, 1, 0, 0, 0, 1])
+  })
+
+  it.each([3_600_000, -3_600_000])('does not count a clock jump of %d ms', (stepMs) => {
+    expect(run([1, 1, 1], { stepMs }).history).toEqual([])
+  })
+
+  it('has a history but no notifications while it is silenced', () => {
+    expect(run([1, 1, 1], { silencedUntilMs: 2e9 })).toMatchObject({
+      counts: [0, 0, 0],
+      history: [{ subject: 'broker 1', endedAtMs: null }],
+    })
+  })
+})
+
+describe('PromQL', () => {
+  it('does not add topics to the total of a broker', () => {
+    expect(promqlOf({ metric: 'bytes_in', by: 'node' })).toBe(
+      'sum by (instance) (rate(kafka_server_brokertopicmetrics_bytesin_total{topic=""}[1m]))',
+    )
+  })
+
+  it('is valid YAML in a rule file', () => {
+    expect(parse(prometheusRules(RULES))).toHaveProperty(
+      'groups.0.rules.4.expr',
+      'max by (instance, request) (kafka_network_requestmetrics_totaltimems{request="Produce",quantile="0.99"}) > 1000',
+    )
+  })
+})

@@ -1,0 +1,68 @@
+/** Converts the attributes of an endpoint to samples: counters become rates. */
+import { type MBeanSource, METRICS, metricDefinitionOf } from '#contract/metric-catalog'
+import type { Endpoint, EndpointReader } from './endpoint-reader.ts'
+import { jolokiaReader } from './jolokia-reader.ts'
+import { prometheusReader } from './prometheus-reader.ts'
+import { definitionOf, type Sample, seriesKey } from './sample.ts'
+
+/** The attributes of an endpoint at one time. */
+export interface Scrape {
+  /** Monotonic, so that a change of the clock does not change rates. */
+  readonly atMs: number
+  /** By `seriesKey`. */
+  readonly readings: ReadonlyMap<string, Sample>
+}
+
+/** Larger values are errors of the endpoint. Sums of them could overflow. */
+const MAX_VALUE = 1e30
+
+export function readerOf(endpoint: Endpoint, signal: AbortSignal): EndpointReader {
+  return (endpoint.kind === 'jolokia' ? jolokiaReader : prometheusReader)(endpoint, signal)
+}
+
+/** Returns the sources of the built-in metrics, and of those `moreIds` that are attributes. */
+export function sourcesOf(moreIds: readonly string[]): ReadonlyMap<string, MBeanSource> {
+  return new Map(
+    [...Object.keys(METRICS), ...moreIds].flatMap((id) => {
+      const source = metricDefinitionOf(id)?.source
+      return source === undefined ? [] : [[id, source] as const]
+    }),
+  )
+}
+
+/** Adds the readings of each series, for example the requests of all versions of an API. */
+export function scrapeOf(samples: readonly Sample[], atMs: number): Scrape {
+  const readings = new Map<string, Sample>()
+  for (const sample of samples) {
+    const key = seriesKey(sample)
+    if (Math.abs(sample.value) < MAX_VALUE)
+      readings.set(key, { ...sample, value: sample.value + (readings.get(key)?.value ?? 0) })
+  }
+  return { atMs, readings }
+}
+
+/** A counter has no sample in the first scrape, or after it has restarted. */
+export function samplesOf(previous: Scrape | undefined, current: Scrape): Sample[] {
+  const seconds = (current.atMs - (previous?.atMs ?? current.atMs)) / 1_000
+  const known = new Set(
+    [...(previous?.readings.values() ?? [])].map(({ metric, node }) => seriesKey({ metric, node, item: '' })),
+  )
+  const rateOf = (series: Omit<Sample, 'value'>) => {
+    if (seconds <= 0 || !known.has(seriesKey({ ...series, item: '' }))) return null
+    const key = seriesKey(series)
+    // Kafka creates the MBean of a topic or an error with its first event.
+    const increase = (current.readings.get(key)?.value ?? 0) - (previous?.readings.get(key)?.value ?? 0)
+    return increase < 0 ? null : increase / seconds
+  }
+  return [...current.readings.values()].flatMap((reading) => {
+    const { source, unit } = definitionOf(reading.metric)
+    if (reading.item === source?.ignoredItem) return []
+    // The percentiles of an API without requests are outdated.
+    if (source?.itemKey === 'request' && !source.isCounter && !rateOf({ ...reading, metric: 'requests' }))
+      return []
+    const value = source?.isCounter ? rateOf(reading) : reading.value
+    if (value === null) return []
+    const scaled = value * (source?.scale ?? 1)
+    return [{ ...reading, value: unit === '%' ? Math.min(100, scaled) : scaled }]
+  })
+}
