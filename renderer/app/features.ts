@@ -1,10 +1,12 @@
 /** The features of the app. To add one, add it to `features`. */
+
 import { aclsFeature } from '../features/acls/index.tsx'
 import { activityFeature } from '../features/activity/index.tsx'
 import { brokersFeature } from '../features/brokers/index.tsx'
 import { groupsFeature } from '../features/groups/index.tsx'
 import { localClusterFeature } from '../features/local-cluster/index.tsx'
 import { messagesFeature } from '../features/messages/index.ts'
+import { metricsFeature } from '../features/metrics/index.tsx'
 import { offsetResetFeature } from '../features/offset-reset/index.ts'
 import { overviewFeature } from '../features/overview/index.tsx'
 import { schemasFeature } from '../features/schemas/index.tsx'
@@ -24,6 +26,7 @@ export const features: readonly Feature[] = [
   aclsFeature,
   localClusterFeature,
   messagesFeature,
+  metricsFeature,
   offsetResetFeature,
   activityFeature,
   settingsFeature,

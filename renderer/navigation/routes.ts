@@ -32,6 +32,7 @@ export const pageRoutes = {
   schema: { name: 'schema', path: '/c/$connectionId/schemas/$subject' },
   acls: { name: 'acls', path: '/c/$connectionId/acls' },
   brokers: { name: 'brokers', path: '/c/$connectionId/brokers' },
+  metrics: { name: 'metrics', path: '/c/$connectionId/metrics' },
   localCluster: { name: 'localCluster', path: '/local-cluster' },
   activity: { name: 'activity', path: '/activity' },
   settings: { name: 'settings', path: '/settings' },
@@ -76,6 +77,8 @@ export const routes = {
   ): Target => linkTo(pageRoutes.acls, { connectionId }, search),
   brokers: (connectionId: string, search: { readonly broker?: number } = {}): Target =>
     linkTo(pageRoutes.brokers, { connectionId }, search),
+  metrics: (connectionId: string, search: { readonly view?: string } = {}): Target =>
+    linkTo(pageRoutes.metrics, { connectionId }, search),
   localCluster: (): Target => linkTo(pageRoutes.localCluster),
   activity: (): Target => linkTo(pageRoutes.activity),
   settings: (search: { readonly setting?: string } = {}): Target => linkTo(pageRoutes.settings, {}, search),

@@ -12,6 +12,13 @@ export interface TimeSeriesPlotProps {
   readonly gapMs: number
   readonly unit: string
   readonly timeZone: TimeZone
+  /** For one of several plots below a shared time axis. The plot has no time axis, and this value axis. */
+  readonly row?: {
+    readonly bottom: number
+    readonly top: number
+    readonly format: (value: number) => string
+    readonly isFilled: boolean
+  }
 }
 
 /** Recharts would wrap the label at a normal space. */
@@ -27,17 +34,19 @@ export function TimeSeriesPlot(props: TimeSeriesPlotProps) {
   const top = useMemo(() => roundUp(maximumOf(data.series)), [data])
   const { fromMs, toMs } = props.range
   const times = timeTicks(props.range, props.timeZone)
-  const isSingle = data.series.length === 1
+  const { row } = props
+  const isFilled = row?.isFilled === true || data.series.length === 1
   return (
     <ResponsiveContainer width="100%" height="100%">
       <AreaChart
         data={rows}
-        margin={{ top: PLOT_TOP, right: 0, bottom: 0, left: 0 }}
+        margin={{ top: PLOT_TOP, right: 0, bottom: row === undefined ? 0 : PLOT_TOP, left: 0 }}
         accessibilityLayer={false}
       >
         <CartesianGrid vertical={false} stroke="var(--line)" />
         <XAxis
           dataKey="atMs"
+          hide={row !== undefined}
           type="number"
           scale="time"
           domain={[fromMs, toMs]}
@@ -53,28 +62,30 @@ export function TimeSeriesPlot(props: TimeSeriesPlotProps) {
         <YAxis
           orientation="right"
           width={VALUE_AXIS_WIDTH}
-          domain={[0, top]}
-          ticks={[0, top / 2, top]}
+          domain={[row?.bottom ?? 0, row?.top ?? top]}
+          ticks={row === undefined ? [0, top / 2, top] : [row.bottom, row.top]}
           interval={0}
           tickFormatter={(value: number) =>
-            value === top ? `${formatCompact(value)}${NO_BREAK_SPACE}${props.unit}` : formatCompact(value)
+            row?.format(value) ??
+            (value === top ? `${formatCompact(value)}${NO_BREAK_SPACE}${props.unit}` : formatCompact(value))
           }
           tickSize={0}
           tickMargin={6}
           tick={tick}
           axisLine={false}
         />
-        {data.series.map(({ name }, index) => (
+        {data.series.map(({ name, isDashed }, index) => (
           <Area
             key={name}
             name={name}
-            dataKey={(row: PlotRow) => row.values[index] ?? null}
+            dataKey={({ values }: PlotRow) => values[index] ?? null}
             type="linear"
             stroke={props.colors[index] ?? 'var(--text-muted)'}
             strokeWidth={1.5}
+            strokeDasharray={isDashed ? '2 4' : 'none'}
             strokeLinecap="round"
             fill={props.colors[index] ?? 'none'}
-            fillOpacity={isSingle ? 0.09 : 0}
+            fillOpacity={isFilled && !isDashed ? 0.09 : 0}
             dot={false}
             activeDot={false}
             isAnimationActive={false}

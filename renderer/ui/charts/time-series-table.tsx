@@ -13,13 +13,22 @@ export interface TimeSeriesTableProps {
   readonly unit: string
   readonly data: TimeSeries
   readonly timeZone: TimeZone
+  /** By default, values are integers. */
+  readonly format?: (value: number) => string
   readonly onClose: () => void
 }
 
 /** A table with the numbers of a chart, newest first, for keyboard users and screen readers. */
-export function TimeSeriesTable({ label, unit, data, timeZone, onClose }: TimeSeriesTableProps) {
+export function TimeSeriesTable({
+  label,
+  unit,
+  data,
+  timeZone,
+  format = formatInteger,
+  onClose,
+}: TimeSeriesTableProps) {
   const rows = useMemo(() => [...data.timesMs.keys()].reverse(), [data.timesMs])
-  const columns = useMemo(() => columnsOf(data, { unit, timeZone }), [data, unit, timeZone])
+  const columns = useMemo(() => columnsOf(data, { unit, timeZone, format }), [data, unit, timeZone, format])
   return (
     <Dialog
       isOpen
@@ -55,7 +64,7 @@ export function TimeSeriesTable({ label, unit, data, timeZone, onClose }: TimeSe
  */
 function columnsOf(
   { timesMs, series }: TimeSeries,
-  { unit, timeZone }: { readonly unit: string; readonly timeZone: TimeZone },
+  { unit, timeZone, format }: Required<Pick<TimeSeriesTableProps, 'unit' | 'timeZone' | 'format'>>,
 ): readonly Column<number>[] {
   const [only] = series
   const columns: Column<number>[] = [
@@ -73,7 +82,7 @@ function columnsOf(
         width: 130,
         isNumeric: true,
         isPinned: true,
-        cell: (index) => numberCell(values[index] ?? null, false),
+        cell: (index) => numberCell(values[index] ?? null, false, format),
       }),
     ),
   ]
@@ -84,7 +93,7 @@ function columnsOf(
       width: 110,
       isNumeric: true,
       isPinned: true,
-      cell: (index) => numberCell(changeAt(only.values, index), true),
+      cell: (index) => numberCell(changeAt(only.values, index), true, format),
     })
   }
   return columns
@@ -96,9 +105,9 @@ function changeAt(values: readonly (number | null)[], index: number): number | n
   return value === null || before === null ? null : value - before
 }
 
-function numberCell(value: number | null, isChange: boolean) {
+function numberCell(value: number | null, isChange: boolean, format: (value: number) => string) {
   if (value === null) return <span className="muted">–</span>
-  return `${isChange && value > 0 ? '+' : ''}${formatInteger(value)}`
+  return `${isChange && value > 0 ? '+' : ''}${format(value)}`
 }
 
 function capitalized(text: string): string {

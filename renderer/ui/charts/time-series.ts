@@ -2,6 +2,7 @@
 
 export interface Series {
   readonly name: string
+  readonly isDashed?: boolean
   /** One value for each time; null if the value is unknown. */
   readonly values: readonly (number | null)[]
 }

@@ -1,0 +1,178 @@
+import { Ellipsis } from 'lucide-react'
+import { useState } from 'react'
+import type { Alert, AlertListing, AlertRule, RuleState } from '#contract/alerts'
+import { metricDefinitionOf } from '#contract/metric-catalog'
+import { formatDuration } from '../../lib/format-duration.ts'
+import { nowMs } from '../../lib/now.ts'
+import { Badge, StateDot, type StateDotProps } from '../../ui/badge.tsx'
+import { Button, IconButton } from '../../ui/button.tsx'
+import { MenuButton } from '../../ui/menu.tsx'
+import { PageScroll } from '../../ui/page.tsx'
+import { type Board, formatMoment } from './board.ts'
+import { formatValue } from './metric-value.ts'
+import { WebhookDialog } from './webhook-dialog.tsx'
+
+const STATES: Readonly<Record<RuleState, StateDotProps>> = {
+  ok: { tone: 'good', label: 'OK' },
+  pending: { tone: 'notice', label: 'Pending' },
+  firing: { tone: 'bad', label: 'Firing' },
+  noData: { tone: 'unknown', label: 'No samples' },
+  off: { tone: 'unknown', label: 'Off' },
+}
+const SEVERITIES = { warning: 'Warning', critical: 'Critical' } as const
+const SILENCES = [
+  [3_600_000, 'Silence for 1 hour'],
+  [86_400_000, 'Silence for 24 hours'],
+] as const
+
+/** The rules and the history of their alerts. */
+export function AlertsView({ listing, board }: { readonly listing: AlertListing; readonly board: Board }) {
+  const { rules, history, webhook } = listing
+  const [isEditingWebhook, setIsEditingWebhook] = useState(false)
+  return (
+    <PageScroll>
+      <div className="row">
+        <p className="fill secondary">
+          Alerts work only while Loupe runs and is connected to this cluster.{' '}
+          {listing.hasDesktopNotifications
+            ? 'They appear as desktop notifications.'
+            : 'Desktop notifications need the desktop app.'}
+        </p>
+        <Button onClick={() => setIsEditingWebhook(true)}>
+          {webhook === null ? 'Add webhook' : `Webhook: ${webhook.host}`}
+        </Button>
+        <Button variant="primary" onClick={() => board.editRule({})}>
+          Add rule
+        </Button>
+      </div>
+      {webhook?.problem && (
+        <StateDot tone="bad" label={`The last message was not delivered. ${webhook.problem}`} />
+      )}
+      <table className="metric-table">
+        <caption>Rules</caption>
+        <thead>
+          <tr>
+            <th>Name</th>
+            <th>State</th>
+            <th>Condition</th>
+            <th>Severity</th>
+            <th>
+              <span className="visually-hidden">Actions</span>
+            </th>
+          </tr>
+        </thead>
+        <tbody>
+          {rules.map((rule) => (
+            <RuleRow key={rule.id} rule={rule} board={board} />
+          ))}
+        </tbody>
+      </table>
+      <table className="metric-table">
+        <caption>History</caption>
+        <thead>
+          <tr>
+            <th>Name</th>
+            <th>Started</th>
+            <th>Duration</th>
+            <th>Value at the start</th>
+            <th>Severity</th>
+          </tr>
+        </thead>
+        <tbody>
+          {history.map((alert) => (
+            <HistoryRow key={`${alert.ruleId} ${alert.startedAtMs}`} alert={alert} board={board} />
+          ))}
+          {history.length === 0 && (
+            <tr>
+              <td colSpan={5} className="muted">
+                No rule has fired yet.
+              </td>
+            </tr>
+          )}
+        </tbody>
+      </table>
+      {isEditingWebhook && <WebhookDialog host={webhook?.host} onClose={() => setIsEditingWebhook(false)} />}
+    </PageScroll>
+  )
+}
+
+function RuleRow({ rule, board }: { readonly rule: AlertListing['rules'][number]; readonly board: Board }) {
+  const { title = '', unit = 'count' } = metricDefinitionOf(rule.metric) ?? {}
+  const save = (change: Partial<AlertRule>) =>
+    board.run(({ client, connectionId }) =>
+      client.alerts.saveRule({ connectionId, rule: { ...rule, ...change } }),
+    )
+  const isSilenced = rule.silencedUntilMs > nowMs()
+  return (
+    <tr>
+      <th scope="row">{rule.name}</th>
+      <td>
+        <div className="row">
+          <StateDot {...STATES[rule.state]} />
+          {isSilenced && <Badge>Silenced until {formatMoment(rule.silencedUntilMs, board.timeZone)}</Badge>}
+        </div>
+      </td>
+      <td>
+        {title}
+        {rule.item !== '' && ` of ${rule.item}`} {rule.comparison === 'above' ? '>' : '<'}{' '}
+        {formatValue(rule.threshold, unit)}
+        {rule.forMs > 0 && ` for ${formatDuration(rule.forMs)}`}
+      </td>
+      <td>{SEVERITIES[rule.severity]}</td>
+      <td className="metric-actions">
+        <MenuButton
+          position="bottom-end"
+          entries={[
+            { id: 'edit', label: 'Edit…', onSelect: () => board.editRule(rule) },
+            ...(isSilenced
+              ? [{ id: 'resume', label: 'End the silence', onSelect: () => save({ silencedUntilMs: 0 }) }]
+              : SILENCES.map(([ms, label]) => ({
+                  id: label,
+                  label,
+                  onSelect: () => save({ silencedUntilMs: nowMs() + ms }),
+                }))),
+            {
+              id: 'enable',
+              label: rule.isEnabled ? 'Turn off' : 'Turn on',
+              onSelect: () => save({ isEnabled: !rule.isEnabled }),
+            },
+            'divider',
+            {
+              id: 'delete',
+              label: 'Delete',
+              isDanger: true,
+              onSelect: () =>
+                board.run(({ client, connectionId }) =>
+                  client.alerts.deleteRule({ connectionId, id: rule.id }),
+                ),
+            },
+          ]}
+        >
+          <IconButton isSmall label={`${rule.name} actions`} icon={<Ellipsis size={15} />} />
+        </MenuButton>
+      </td>
+    </tr>
+  )
+}
+
+function HistoryRow({ alert, board }: { readonly alert: Alert; readonly board: Board }) {
+  const { startedAtMs, endedAtMs, subject } = alert
+  return (
+    <tr>
+      <th scope="row">{alert.name}</th>
+      <td>{formatMoment(startedAtMs, board.timeZone)}</td>
+      <td>
+        {endedAtMs === null ? (
+          <StateDot {...STATES.firing} />
+        ) : (
+          formatDuration(Math.max(1, Math.round((endedAtMs - startedAtMs) / 1_000)) * 1_000)
+        )}
+      </td>
+      <td>
+        {formatValue(alert.value, metricDefinitionOf(alert.metric)?.unit ?? 'count')}
+        {subject !== '' && `, ${subject}`}
+      </td>
+      <td>{SEVERITIES[alert.severity]}</td>
+    </tr>
+  )
+}

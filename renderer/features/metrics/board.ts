@@ -1,0 +1,43 @@
+import type { AlertListing, AlertRule } from '#contract/alerts'
+import type { MetricEvent, MetricsStatus } from '#contract/metrics'
+import { formatDateTime, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
+import { nowMs } from '../../lib/now.ts'
+import type { TimeRange } from '../../ui/charts/time-series.ts'
+import type { RunAction } from './queries.ts'
+
+/** The state that all charts of the page share. */
+export interface Board {
+  readonly range: TimeRange
+  /** Changes when the charts must load again. */
+  readonly refreshedAtMs: number
+  /** The compared range is this much earlier. 0 without a comparison. */
+  readonly compareMs: number
+  readonly timeZone: TimeZone
+  readonly status: MetricsStatus | undefined
+  readonly rules: AlertListing['rules']
+  readonly events: readonly MetricEvent[]
+  /** Null returns to the latest samples. */
+  readonly zoom: (range: TimeRange | null) => void
+  readonly compare: (earlierMs: number) => void
+  readonly editRule: (rule: Partial<AlertRule>) => void
+  readonly editEndpoints: () => void
+  readonly run: RunAction
+}
+
+/** The position of a time on the axis, from 0 to 100. */
+export function percentOf(timeMs: number, { fromMs, toMs }: TimeRange): number {
+  return Math.max(0, Math.min(100, (100 * (timeMs - fromMs)) / (toMs - fromMs)))
+}
+
+/** The time with seconds. It has the date if it is more than 12 hours away. */
+export function formatMoment(timeMs: number, zone: TimeZone): string {
+  return (Math.abs(nowMs() - timeMs) > 12 * 3_600_000 ? formatDateTime : formatTimeOfDay)(
+    timeMs,
+    zone,
+  ).replace(/\.\d+$/, '')
+}
+
+/** The name of a node for the user. */
+export function nodeLabel(node: string): string {
+  return node.replace(/^\d+$/, 'Broker $&').replace(/^controller /, 'Controller ')
+}

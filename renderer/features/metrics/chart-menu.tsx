@@ -1,0 +1,104 @@
+import { ChevronDown } from 'lucide-react'
+import { type RefObject, useState } from 'react'
+import type { AlertRule } from '#contract/alerts'
+import { AppError } from '#contract/errors'
+import { copyText } from '../../lib/clipboard.ts'
+import { saveFile } from '../../lib/save-file.ts'
+import { TimeSeriesTable } from '../../ui/charts/time-series-table.tsx'
+import { MenuButton, type MenuEntry } from '../../ui/menu.tsx'
+import type { Board } from './board.ts'
+import { chartPicture } from './chart-picture.ts'
+import { type Chart, titleOf } from './dashboards.ts'
+import { csvOf } from './exports.ts'
+import { formatValue } from './metric-value.ts'
+import type { ChartData } from './use-chart-data.ts'
+
+interface ChartMenuProps {
+  readonly chart: Chart
+  readonly board: Board
+  /** Undefined without samples. */
+  readonly data: ChartData | undefined
+  readonly rule: AlertRule | undefined
+  readonly plot: RefObject<HTMLElement | null>
+}
+
+/** The name of a chart, which opens its actions. */
+export function ChartMenu({ chart, board, data, rule, plot }: ChartMenuProps) {
+  const [isTableOpen, setIsTableOpen] = useState(false)
+  const { definition, item } = chart
+  const title = titleOf(chart)
+  const fileName = title.toLowerCase().replace(/\W+/g, '-')
+  const isPinned = board.status?.pins.some((pin) => pin.chart === chart.id && pin.item === item) ?? false
+  const disabledReason = data === undefined ? 'The chart has no samples.' : null
+  const entries: MenuEntry[] = [
+    {
+      id: 'pin',
+      label: isPinned ? 'Unpin' : 'Pin',
+      onSelect: () =>
+        board.run(({ client, connectionId }) =>
+          client.metrics.pin({ connectionId, pin: { chart: chart.id, item }, isPinned: !isPinned }),
+        ),
+    },
+    {
+      id: 'alert',
+      label: rule === undefined ? 'Add alert rule…' : 'Edit alert rule…',
+      onSelect: () =>
+        board.editRule(
+          rule ?? {
+            metric: chart.queries[0]?.metric ?? '',
+            item,
+            comparison: definition.combine === 'min' ? 'below' : 'above',
+          },
+        ),
+    },
+    { id: 'table', label: 'Show as a table', disabledReason, onSelect: () => setIsTableOpen(true) },
+    'divider',
+    {
+      id: 'promql',
+      label: 'Copy as PromQL',
+      onSelect: () =>
+        board.run(async ({ client }) => {
+          const text = (await client.metrics.promql({ queries: [...chart.queries] })).join('\n').trim()
+          if (text === '') throw new AppError('unsupported', `Prometheus has no series for “${title}”.`)
+          if (!(await copyText(text)))
+            throw new AppError('unsupported', `The clipboard is not available. The query is: ${text}`)
+        }),
+    },
+    {
+      id: 'png',
+      label: 'Save as PNG',
+      disabledReason,
+      onSelect: () =>
+        board.run(async () => {
+          if (plot.current !== null && data !== undefined)
+            saveFile(`${fileName}.png`, await chartPicture(plot.current, { ...board, title, data }))
+        }),
+    },
+    {
+      id: 'csv',
+      label: 'Save as CSV',
+      disabledReason,
+      onSelect: () => data && saveFile(`${fileName}.csv`, csvOf(data, definition.unit)),
+    },
+  ]
+  return (
+    <>
+      <MenuButton entries={entries}>
+        <button type="button" className="metric-title">
+          {title}
+          <ChevronDown size={12} />
+        </button>
+      </MenuButton>
+      {isTableOpen && data !== undefined && (
+        <TimeSeriesTable
+          label={title}
+          unit="value"
+          data={data}
+          timeZone={board.timeZone}
+          format={(value) => formatValue(value, definition.unit)}
+          onClose={() => setIsTableOpen(false)}
+        />
+      )}
+    </>
+  )
+}

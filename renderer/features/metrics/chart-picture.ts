@@ -1,0 +1,70 @@
+import { AppError } from '#contract/errors'
+import { formatDate, zoneLabel } from '../../lib/format-time.ts'
+import { timeTicks, VALUE_AXIS_WIDTH } from '../../ui/charts/axis.ts'
+import { type Board, percentOf } from './board.ts'
+import type { ChartData } from './use-chart-data.ts'
+
+const SCALE = 2
+const MARGIN = 16
+const HEADER_HEIGHT = 40
+const AXIS_HEIGHT = 14
+
+/** Returns a PNG of the plot in `element`, with its title, legend and time axis. */
+export async function chartPicture(
+  element: HTMLElement,
+  {
+    title,
+    data,
+    range,
+    timeZone,
+  }: Pick<Board, 'range' | 'timeZone'> & { readonly title: string; readonly data: ChartData },
+): Promise<Blob> {
+  const failure = new AppError('unsupported', 'The picture of the chart cannot be created.')
+  const svg = element.querySelector('svg')
+  const canvas = document.createElement('canvas')
+  const context = canvas.getContext('2d')
+  if (svg === null || context === null) throw failure
+  const style = getComputedStyle(element)
+  // An image has no access to the CSS variables of the page.
+  const resolve = (text: string) =>
+    text.replace(/var\((--[\w-]+)\)/g, (_, name: string) => style.getPropertyValue(name))
+  const source = resolve(new XMLSerializer().serializeToString(svg))
+    .replace(/ style="[^"]*"/g, '')
+    .replace('<svg', '<svg font-family="sans-serif"')
+  const image = new Image()
+  image.src = `data:image/svg+xml,${encodeURIComponent(source)}`
+  await image.decode()
+  const { width, height } = image
+  canvas.width = (width + 2 * MARGIN) * SCALE
+  canvas.height = (HEADER_HEIGHT + height + AXIS_HEIGHT + 2 * MARGIN) * SCALE
+  context.fillStyle = resolve('var(--surface-page)')
+  context.fillRect(0, 0, canvas.width, canvas.height)
+  context.setTransform(SCALE, 0, 0, SCALE, MARGIN * SCALE, MARGIN * SCALE)
+  context.drawImage(image, 0, HEADER_HEIGHT)
+  context.fillStyle = style.color
+  context.font = `600 13px ${style.fontFamily}`
+  context.fillText(
+    `${title} (${formatDate(range.fromMs, timeZone)}, ${zoneLabel(timeZone, range.fromMs)})`,
+    0,
+    12,
+  )
+  context.font = `11px ${style.fontFamily}`
+  let x = 0
+  for (const { name, color } of data.series) {
+    context.fillStyle = resolve(color)
+    context.fillText(name, x, 32)
+    x += context.measureText(name).width + MARGIN
+  }
+  context.fillStyle = resolve('var(--text-muted)')
+  context.textAlign = 'center'
+  const { ticksMs, format } = timeTicks(range, timeZone)
+  for (const timeMs of ticksMs)
+    context.fillText(
+      format(timeMs),
+      (percentOf(timeMs, range) / 100) * (width - VALUE_AXIS_WIDTH),
+      HEADER_HEIGHT + height + AXIS_HEIGHT,
+    )
+  return new Promise((done, reject) =>
+    canvas.toBlob((blob) => (blob === null ? reject(failure) : done(blob))),
+  )
+}

@@ -1,0 +1,106 @@
+import { type PointerEvent, useMemo, useRef, useState } from 'react'
+import type { AlertRule } from '#contract/alerts'
+import { maximumOf } from '../../ui/charts/axis.ts'
+import { TimeSeriesPlot } from '../../ui/charts/time-series-plot.tsx'
+import type { Board } from './board.ts'
+import type { Chart } from './dashboards.ts'
+import { axisTop, formatValue } from './metric-value.ts'
+import type { ChartData } from './use-chart-data.ts'
+
+interface ChartPlotProps {
+  readonly chart: Chart
+  readonly board: Board
+  readonly data: ChartData
+  readonly rule: AlertRule | undefined
+}
+
+/** The lines of a chart, and the threshold of its alert. */
+export function ChartPlot({ chart, board, data, rule }: ChartPlotProps) {
+  const {
+    isProblem,
+    definition: { unit, combine },
+  } = chart
+  const { range, timeZone } = board
+  const top = axisTop(
+    Math.max(maximumOf(data.series), unit === '%' && (combine === 'min' || rule !== undefined) ? 100 : 0),
+    unit,
+  )
+  // Recharts is slow, so it renders only when its input changes.
+  const plot = useMemo(() => {
+    const series = isProblem ? data.series.flatMap(splitAtZero) : data.series
+    const bottom = -axisTop(-Math.min(...series.flatMap(({ values }) => values.map(Number))), unit)
+    const hasNegative = series.some(({ values }) => values.some((value) => Number(value) < 0))
+    return (
+      <TimeSeriesPlot
+        {...{ range, timeZone, unit }}
+        data={{ timesMs: data.timesMs, series }}
+        colors={series.map(({ color }) => color)}
+        gapMs={Number.POSITIVE_INFINITY}
+        row={{
+          bottom: hasNegative ? bottom : 0,
+          top,
+          format: (value) => (value === 0 ? '0' : formatValue(value, unit)),
+          isFilled: isProblem === true,
+        }}
+      />
+    )
+  }, [data, isProblem, range, timeZone, top, unit])
+  return (
+    <div className="metric-plot" aria-hidden="true">
+      {plot}
+      {rule !== undefined && rule.threshold > 0 && rule.threshold <= top && (
+        <Threshold {...{ chart, board, rule, top }} />
+      )}
+    </div>
+  )
+}
+
+/** Draws zero in grey, so that a healthy cluster has no red line and a gap is still visible. */
+function splitAtZero(line: ChartData['series'][number]): ChartData['series'] {
+  const { values } = line
+  return [
+    {
+      ...line,
+      name: `${line.name} at 0`,
+      color: 'var(--text-muted)',
+      values: values.map((value) => (value === 0 ? 0 : null)),
+    },
+    {
+      ...line,
+      values: values.map((value, index) => (value || values[index - 1] || values[index + 1] ? value : null)),
+    },
+  ]
+}
+
+/** Dragging the label opens the rule with the new threshold. The menu of the chart does the same for the keyboard. */
+function Threshold({
+  chart,
+  board,
+  rule,
+  top,
+}: Pick<ChartPlotProps, 'chart' | 'board'> & { readonly rule: AlertRule; readonly top: number }) {
+  const area = useRef<HTMLDivElement>(null)
+  const [dragged, setDragged] = useState<number | null>(null)
+  const threshold = dragged ?? rule.threshold
+  const drag = (event: PointerEvent) => {
+    const box = area.current?.getBoundingClientRect()
+    if (box === undefined || !event.currentTarget.hasPointerCapture(event.pointerId)) return
+    setDragged(
+      Number((top * Math.max(0, Math.min(1, (box.bottom - event.clientY) / box.height))).toPrecision(2)),
+    )
+  }
+  return (
+    <div className="metric-threshold" ref={area}>
+      <div style={{ bottom: `${(100 * threshold) / top}%` }}>
+        <span
+          onPointerDown={(event) => event.currentTarget.setPointerCapture(event.pointerId)}
+          onPointerMove={drag}
+          onPointerUp={() => board.editRule({ ...rule, threshold })}
+          onLostPointerCapture={() => setDragged(null)}
+        >
+          alert {formatValue(threshold, chart.definition.unit)}
+        </span>
+      </div>
+    </div>
+  )
+}

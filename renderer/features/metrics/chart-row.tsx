@@ -1,0 +1,126 @@
+import { type CSSProperties, useRef } from 'react'
+import { errorMessage } from '../../domain/describe-error.tsx'
+import { useStore } from '../../lib/create-store.ts'
+import { StateDot } from '../../ui/badge.tsx'
+import { Button } from '../../ui/button.tsx'
+import type { CrosshairStore } from '../../ui/charts/crosshair.tsx'
+import { type Board, percentOf } from './board.ts'
+import { ChartMenu } from './chart-menu.tsx'
+import { ChartPlot } from './chart-plot.tsx'
+import { type Chart, titleOf } from './dashboards.ts'
+import { formatValue, valueParts } from './metric-value.ts'
+import { type ChartData, useChartData } from './use-chart-data.ts'
+
+interface ChartRowProps {
+  readonly chart: Chart
+  readonly board: Board
+  readonly crosshair: CrosshairStore
+}
+
+const COMBINED = { sum: 'total', max: 'highest', min: 'lowest' } as const
+
+/** One chart: its name, current value and meaning at the left, and its lines at the right. */
+export function ChartRow({ chart, board, crosshair }: ChartRowProps) {
+  const { data, error } = useChartData(chart, board)
+  const plot = useRef<HTMLDivElement>(null)
+  const {
+    definition,
+    queries: [first],
+  } = chart
+  const rule = board.rules.find(
+    ({ metric, item, isEnabled }) =>
+      isEnabled && metric === first?.metric && (item === '' || item === chart.item),
+  )
+  const current = data?.current ?? null
+  const [number, unit] = current === null ? ['–', ''] : valueParts(current, definition.unit)
+  const hasLines = data !== undefined && data.series.length > 0
+  const note =
+    first?.label ??
+    (first?.by !== 'none' && hasLines && data.series.length > 1 ? COMBINED[definition.combine] : '')
+  return (
+    <section className="metric-row" aria-label={titleOf(chart)}>
+      <div className="metric-about">
+        <ChartMenu {...{ chart, board, rule, plot }} data={hasLines ? data : undefined} />
+        <div className="metric-now">
+          <b>{number}</b> {current !== null && [unit, note].filter(Boolean).join(', ')}
+          {current !== null && rule !== undefined && rule.state !== 'noData' && (
+            <StateDot
+              isLabelHidden
+              {...(rule.state === 'ok'
+                ? { tone: 'good', label: 'Within the threshold' }
+                : { tone: 'bad', label: 'Beyond the threshold' })}
+            />
+          )}
+        </div>
+        <p>{chart.text}</p>
+      </div>
+      <div className="metric-chart" ref={plot}>
+        {hasLines ? (
+          <>
+            <Readout {...{ chart, board, crosshair, data }} />
+            <ChartPlot {...{ chart, board, data, rule }} />
+          </>
+        ) : (
+          <div className="metric-empty">
+            {error !== null && `The samples cannot be read. ${errorMessage(error)}`}
+            {error === null && data !== undefined && <NoSamples chart={chart} board={board} />}
+          </div>
+        )}
+      </div>
+    </section>
+  )
+}
+
+function NoSamples({ chart: { definition, item }, board }: Omit<ChartRowProps, 'crosshair'>) {
+  if (definition.source !== undefined && board.status?.endpoints.length === 0) {
+    return (
+      <>
+        This chart needs Jolokia or Prometheus.
+        <Button isSmall onClick={board.editEndpoints}>
+          Add a metrics address
+        </Button>
+      </>
+    )
+  }
+  if (definition.source?.itemKey === 'request') return `No ${item} requests were sampled in this time range.`
+  return definition.source?.itemKey === 'error'
+    ? 'No errors were sampled in this time range.'
+    : 'No samples in this time range. Loupe takes one every 10 seconds.'
+}
+
+/** The legend. It follows the crosshair, and then shows the values at this time. */
+function Readout({ chart, board, crosshair, data }: ChartRowProps & { readonly data: ChartData }) {
+  const atMs = useStore(crosshair)
+  const index = data.timesMs.findLastIndex((timeMs) => timeMs <= (atMs ?? 0))
+  const textOf = (value: number | null = null) =>
+    value === null ? 'no sample' : formatValue(value, chart.definition.unit)
+  const lines = data.series.filter(({ isDashed }) => !isDashed)
+  return (
+    <div className="metric-readout">
+      <i style={{ flexBasis: `${atMs === null ? 0 : percentOf(atMs, board.range)}%` }} />
+      {lines.map(({ name, color, brokerId, values }) => (
+        <span key={name}>
+          {brokerId !== null && (
+            <span
+              className="broker-chip broker-chip--inSync broker-chip--leader"
+              style={{ '--broker': color } as CSSProperties}
+            >
+              {brokerId}
+            </span>
+          )}
+          {brokerId === null && name !== chart.title && (
+            <>
+              <span className="series-color" style={{ background: color }} />
+              <span className="truncate">{name}</span>
+            </>
+          )}
+          {atMs !== null && <b>{textOf(values[index])}</b>}
+          {atMs !== null &&
+            board.compareMs !== 0 &&
+            `vs ${textOf(data.series.find((line) => line.name === `${name}, compared`)?.values[index])}`}
+        </span>
+      ))}
+      {data.hiddenCount > 0 && <span>{data.hiddenCount} not shown</span>}
+    </div>
+  )
+}

@@ -1,0 +1,97 @@
+import { type PointerEvent, useRef, useState } from 'react'
+import { createStore, type Store, useStore } from '../../lib/create-store.ts'
+import type { CrosshairStore } from '../../ui/charts/crosshair.tsx'
+import type { TimeRange } from '../../ui/charts/time-series.ts'
+import { useScrollMemory } from '../../ui/scroll-memory.ts'
+import { type Board, percentOf } from './board.ts'
+import { ChartRow } from './chart-row.tsx'
+import type { Chart } from './dashboards.ts'
+import { TimeHeader } from './time-header.tsx'
+
+/** A shorter drag is a click. The value is a part of the axis. */
+const MIN_DRAG = 0.01
+
+/** Charts below one time axis, with one crosshair. The user drags to zoom, or to compare while holding Alt. */
+export function ChartStack({
+  name,
+  charts,
+  board,
+}: {
+  readonly name: string
+  readonly charts: readonly Chart[]
+  readonly board: Board
+}) {
+  const [crosshair] = useState(() => createStore<number | null>(null))
+  const [dragStart] = useState(() => createStore<number | null>(null))
+  const scroller = useRef<HTMLDivElement>(null)
+  useScrollMemory(scroller, `metrics.${name}`)
+  const { range } = board
+  const spanMs = range.toMs - range.fromMs
+  const timeAt = ({ currentTarget, clientX }: PointerEvent) => {
+    const { left, width } = currentTarget.getBoundingClientRect()
+    return Math.round(range.fromMs + Math.max(0, Math.min(1, (clientX - left) / width)) * spanMs)
+  }
+  const endDrag = (event: PointerEvent) => {
+    const endMs = timeAt(event)
+    const startMs = dragStart.get() ?? endMs
+    dragStart.set(null)
+    if (Math.abs(endMs - startMs) < spanMs * MIN_DRAG) return
+    if (event.altKey) board.compare(endMs - startMs)
+    else board.zoom({ fromMs: Math.min(startMs, endMs), toMs: Math.max(startMs, endMs) })
+  }
+  return (
+    <div className="metric-scroll" ref={scroller}>
+      <TimeHeader board={board} crosshair={crosshair} />
+      <div className="metric-rows">
+        {charts.map((chart) => (
+          <ChartRow key={`${chart.id} ${chart.item}`} {...{ chart, board, crosshair }} />
+        ))}
+        <div
+          className="metric-overlay"
+          aria-hidden="true"
+          onPointerMove={(event) => crosshair.set(timeAt(event))}
+          onPointerLeave={() => crosshair.set(null)}
+          onPointerDown={(event) => {
+            if (event.button !== 0) return
+            event.currentTarget.setPointerCapture(event.pointerId)
+            dragStart.set(timeAt(event))
+          }}
+          onPointerUp={endDrag}
+          onPointerCancel={() => dragStart.set(null)}
+          onDoubleClick={() => board.zoom(null)}
+        >
+          {[...new Set(board.events.map(({ timeMs }) => timeMs))].map((timeMs) => (
+            <div
+              key={timeMs}
+              className="metric-event-line"
+              style={{ left: `${percentOf(timeMs, range)}%` }}
+            />
+          ))}
+          <Cursor {...{ crosshair, dragStart, range }} />
+        </div>
+      </div>
+    </div>
+  )
+}
+
+function Cursor({
+  crosshair,
+  dragStart,
+  range,
+}: {
+  readonly crosshair: CrosshairStore
+  readonly dragStart: Store<number | null>
+  readonly range: TimeRange
+}) {
+  const atMs = useStore(crosshair)
+  const startMs = useStore(dragStart)
+  if (atMs === null) return null
+  const at = percentOf(atMs, range)
+  const start = percentOf(startMs ?? atMs, range)
+  return (
+    <div
+      className="metric-cursor"
+      style={{ left: `${Math.min(at, start)}%`, width: `${Math.abs(at - start)}%` }}
+    />
+  )
+}

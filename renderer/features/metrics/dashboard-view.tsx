@@ -1,0 +1,116 @@
+import { ChevronDown } from 'lucide-react'
+import { z } from 'zod'
+import { usePageState } from '../../navigation/page-state.ts'
+import { Button } from '../../ui/button.tsx'
+import { EmptyState } from '../../ui/empty-state.tsx'
+import { MenuButton } from '../../ui/menu.tsx'
+import { SelectField } from '../../ui/select-field.tsx'
+import { type Board, nodeLabel } from './board.ts'
+import { ChartStack } from './chart-stack.tsx'
+import { type Dashboard, pinnedChart, withItem } from './dashboards.ts'
+import { useNames } from './queries.ts'
+
+const Selection = z.object({ item: z.string(), nodes: z.array(z.string()) })
+
+/** The value of the option for all items. A select cannot have an empty value. */
+const ALL = '\n'
+
+/** The charts of a dashboard, and its filters. */
+export function DashboardView({
+  dashboard,
+  board,
+}: {
+  readonly dashboard: Dashboard
+  readonly board: Board
+}) {
+  const { id, filter, hasNodeFilter } = dashboard
+  const [{ item, nodes }, select] = usePageState<z.infer<typeof Selection>>(
+    `selection.${id}`,
+    { item: filter?.initial ?? '', nodes: [] },
+    (stored) => Selection.safeParse(stored).data ?? null,
+  )
+  const charts = dashboard.charts
+    .map((chart) => withItem(chart, item))
+    .map((chart) =>
+      nodes.length === 0 ? chart : { ...chart, queries: chart.queries.map((query) => ({ ...query, nodes })) },
+    )
+  return (
+    <>
+      {(filter !== undefined || hasNodeFilter) && (
+        <div className="page-toolbar">
+          {filter !== undefined && (
+            <ItemFilter filter={filter} item={item} onChange={(next) => select({ item: next, nodes })} />
+          )}
+          {hasNodeFilter && <NodeFilter nodes={nodes} onChange={(next) => select({ item, nodes: next })} />}
+        </div>
+      )}
+      <ChartStack name={id} charts={charts} board={board} />
+    </>
+  )
+}
+
+export function PinnedView({ board }: { readonly board: Board }) {
+  const charts = board.status?.pins.flatMap((pin) => pinnedChart(pin) ?? [])
+  if (charts?.length === 0)
+    return (
+      <EmptyState title="No pinned charts">
+        Select the name of any chart, and then Pin. You can also pin any number in All MBeans.
+      </EmptyState>
+    )
+  return <ChartStack name="pinned" charts={charts ?? []} board={board} />
+}
+
+function ItemFilter({
+  filter,
+  item,
+  onChange,
+}: {
+  readonly filter: NonNullable<Dashboard['filter']>
+  readonly item: string
+  readonly onChange: (item: string) => void
+}) {
+  const names = [...new Set([...useNames(filter.metric, 'item'), item])].filter(Boolean)
+  const options = [
+    ...(filter.all === undefined ? [] : [{ value: ALL, label: filter.all }]),
+    ...names.map((name) => ({ value: name, label: name })),
+  ]
+  return (
+    <SelectField
+      isSearchable
+      ariaLabel={filter.label}
+      width={220}
+      value={item || ALL}
+      options={options}
+      onChange={(value) => onChange(value === ALL ? '' : value)}
+    />
+  )
+}
+
+function NodeFilter({
+  nodes,
+  onChange,
+}: {
+  readonly nodes: readonly string[]
+  readonly onChange: (nodes: string[]) => void
+}) {
+  const names = [...new Set([...useNames('leaders', 'node'), ...useNames('requests', 'node'), ...nodes])]
+  return (
+    <MenuButton
+      entries={[
+        { id: ALL, label: 'All nodes', isChecked: nodes.length === 0, onSelect: () => onChange([]) },
+        { caption: 'Select two nodes to compare them' },
+        ...names.map((name) => ({
+          id: name,
+          label: nodeLabel(name),
+          isChecked: nodes.includes(name),
+          onSelect: () => onChange(names.filter((one) => nodes.includes(one) !== (one === name))),
+        })),
+      ]}
+    >
+      <Button>
+        {nodes.length > 3 ? `${nodes.length} nodes` : nodes.map(nodeLabel).join(', ') || 'All nodes'}
+        <ChevronDown size={14} />
+      </Button>
+    </MenuButton>
+  )
+}

@@ -1,0 +1,297 @@
+/** The charts and the dashboards that contain them. */
+import { METRICS, type MetricDefinition, type MetricId, metricDefinitionOf } from '#contract/metric-catalog'
+import type { MetricQuery, PinnedChart } from '#contract/metrics'
+
+export interface Chart {
+  /** Pinned charts are stored with this id. */
+  readonly id: string
+  readonly title: string
+  /** What the chart means, and what is healthy. */
+  readonly text: string
+  /** Of the first query. All queries of a chart have the same unit. */
+  readonly definition: MetricDefinition
+  readonly queries: readonly (MetricQuery & { readonly label?: string })[]
+  /** True if every value above zero is a problem. */
+  readonly isProblem?: boolean
+  /** The selected topic, group or API. Empty for all. */
+  readonly item: string
+}
+
+export interface Dashboard {
+  readonly id: string
+  readonly label: string
+  readonly charts: readonly Chart[]
+  /** The user can select an item of this metric. */
+  readonly filter?: {
+    readonly label: string
+    readonly metric: MetricId
+    readonly all?: string
+    readonly initial?: string
+  }
+  readonly hasNodeFilter?: boolean
+}
+
+function chart(metric: MetricId, by: MetricQuery['by'], text: string): Chart {
+  return {
+    id: `${metric}.${by}`,
+    title: METRICS[metric].title,
+    text,
+    definition: METRICS[metric],
+    queries: [{ metric, by }],
+    item: '',
+  }
+}
+
+function problem(metric: MetricId, text: string): Chart {
+  return { ...chart(metric, 'none', text), isProblem: true }
+}
+
+type Line = readonly [MetricId, string]
+
+function several(title: string, lines: readonly [Line, ...Line[]], text: string): Chart {
+  return {
+    ...chart(lines[0][0], 'none', text),
+    id: lines.map(([metric]) => metric).join('+'),
+    title,
+    queries: lines.map(([metric, label]) => ({ metric, label, by: 'none' })),
+  }
+}
+
+/** Metrics with a series for each topic, group or API. */
+export function itemLabelOf({ source, prometheus }: MetricDefinition): string | undefined {
+  const labels: Readonly<Record<string, string>> = { topic: 'Topic', consumergroup: 'Group', request: 'API' }
+  return labels[source?.itemKey ?? prometheus?.itemKey ?? '']
+}
+
+/** Limits a chart to one topic, group or API. Other charts do not change. */
+export function withItem(base: Chart, item: string): Chart {
+  if (item === '' || itemLabelOf(base.definition) === undefined) return base
+  return { ...base, item, queries: base.queries.map((query) => ({ ...query, item })) }
+}
+
+export function titleOf({ title, item }: Chart): string {
+  return item === '' ? title : `${title}: ${item}`
+}
+
+const underReplicated = problem(
+  'under_replicated_partitions',
+  'Partitions with a replica that is missing or behind. Healthy at 0.',
+)
+const handlerIdle = chart(
+  'handler_idle',
+  'node',
+  'Time in which the request threads have no work. Healthy above 30 %.',
+)
+const requestTime = several(
+  'Request time',
+  [
+    ['request_time_p99', 'p99'],
+    ['request_time_p50', 'p50'],
+  ],
+  'From arrival to response, on the slowest broker. Healthy while steady.',
+)
+const replicaLag = chart('replica_lag', 'node', 'How far a follower is behind its leader. Healthy near 0.')
+const groupLag = chart(
+  'group_lag',
+  'item',
+  'Records that groups have not read. Healthy while it does not grow.',
+)
+
+export const DASHBOARDS: readonly Dashboard[] = [
+  {
+    id: 'health',
+    label: 'Health',
+    charts: [
+      underReplicated,
+      handlerIdle,
+      withItem(requestTime, 'Produce'),
+      several(
+        'Bytes in and out',
+        [
+          ['bytes_in', 'in'],
+          ['bytes_out', 'out'],
+        ],
+        'Traffic of producers and consumers. Healthy without sudden drops.',
+      ),
+      replicaLag,
+      groupLag,
+    ],
+  },
+  {
+    id: 'brokers',
+    label: 'Brokers',
+    hasNodeFilter: true,
+    charts: [
+      chart('bytes_in', 'node', 'Traffic from producers. Healthy if all brokers have a similar share.'),
+      chart('bytes_out', 'node', 'Traffic to consumers. Healthy if all brokers have a similar share.'),
+      chart('leaders', 'node', 'Partitions that each broker leads. Healthy if the numbers are similar.'),
+      chart('replicas', 'node', 'Partitions that each broker stores. Healthy if the numbers are similar.'),
+      chart('broker_size', 'node', 'All replicas of each broker. Healthy if retention stops the growth.'),
+      chart('disk_used', 'node', 'The disks of the log directories. Healthy below 85 %.'),
+      chart('connections', 'node', 'Open connections of clients and other nodes. Healthy while steady.'),
+      problem('failed_logins', 'Clients with wrong credentials. Healthy at 0.'),
+    ],
+  },
+  {
+    id: 'topics',
+    label: 'Topics',
+    filter: { label: 'Topic', metric: 'topic_records_in', all: 'All topics' },
+    charts: [
+      chart('topic_records_in', 'item', 'The growth of the end offsets. Healthy without sudden drops.'),
+      chart(
+        'topic_bytes_in',
+        'item',
+        'Compressed batches from producers. Healthy if it follows the records.',
+      ),
+      chart(
+        'topic_bytes_out',
+        'item',
+        'Batches sent to consumers. Healthy near bytes in, once for each group.',
+      ),
+      chart('topic_size', 'item', 'All replicas on disk. Healthy if retention stops the growth.'),
+      chart('partitions', 'none', 'Partitions of all topics. Healthy without unexpected growth.'),
+    ],
+  },
+  {
+    id: 'groups',
+    label: 'Groups',
+    filter: { label: 'Group', metric: 'group_lag', all: 'All groups' },
+    charts: [
+      groupLag,
+      chart(
+        'group_records_out',
+        'item',
+        'The growth of the committed offsets. Healthy if it follows the producers.',
+      ),
+      chart('group_members', 'item', 'Each change causes a rebalance. Healthy while steady.'),
+      chart('group_states', 'item', 'All groups of the cluster. Healthy if none stays in a rebalance.'),
+      chart('offset_commits', 'node', 'Offsets that all groups commit. Healthy far below the record rate.'),
+    ],
+  },
+  {
+    id: 'requests',
+    label: 'Requests',
+    hasNodeFilter: true,
+    filter: { label: 'API', metric: 'requests', initial: 'Produce' },
+    charts: [
+      chart('requests', 'node', 'Requests that each node has served. Healthy if it follows the traffic.'),
+      several(
+        'Request time',
+        [
+          ['request_time_p99', 'p99'],
+          ['request_time_p50', 'p50'],
+          ['request_time_p95', 'p95'],
+          ['request_time_p999', 'p99.9'],
+        ],
+        requestTime.text,
+      ),
+      several(
+        'Time by step, p99',
+        [
+          ['request_queue_time', 'queue'],
+          ['request_local_time', 'local'],
+          ['request_remote_time', 'remote'],
+          ['response_send_time', 'send'],
+        ],
+        'Remote is the wait for replicas or records. Healthy with a short queue.',
+      ),
+      chart('request_errors', 'item', 'Error codes of all APIs. Healthy at 0, except while leaders move.'),
+      chart('request_queue', 'node', 'Requests of all APIs that wait for a handler. Healthy near 0.'),
+      chart('purgatory', 'item', 'Requests that wait for replicas or records. Healthy while steady.'),
+    ],
+  },
+  {
+    id: 'replication',
+    label: 'Replication',
+    charts: [
+      underReplicated,
+      problem('under_min_isr', 'Partitions that reject producers with acks=all. Healthy at 0.'),
+      problem('offline_partitions', 'Partitions that clients cannot use: they have no leader. Healthy at 0.'),
+      several(
+        'ISR changes',
+        [
+          ['isr_shrinks', 'shrinks'],
+          ['isr_expands', 'expansions'],
+        ],
+        'Replicas that leave or join the ISR. Healthy at 0, except in a restart.',
+      ),
+      replicaLag,
+      chart('replication_bytes_in', 'node', 'Bytes that followers fetch. Healthy if it follows bytes in.'),
+      chart('leader_skew', 'none', 'Extra leaders of the broker with the most leaders. Healthy below 10 %.'),
+      chart('misplaced_leaders', 'none', 'Rises when a broker restarts. Healthy at 0.'),
+    ],
+  },
+  {
+    id: 'quorum',
+    label: 'Quorum',
+    charts: [
+      chart('active_controllers', 'none', 'Controllers that can change the metadata. Healthy at exactly 1.'),
+      several(
+        'Brokers',
+        [
+          ['brokers', 'online'],
+          ['fenced_brokers', 'fenced'],
+        ],
+        'A broker without heartbeats is fenced. Healthy if none is fenced.',
+      ),
+      chart('quorum_epoch', 'node', 'Rises with each election of a controller. Healthy while constant.'),
+      chart('quorum_commit_time', 'node', 'Mean time until most voters have a change. Healthy below 50 ms.'),
+      chart(
+        'controller_queue_time',
+        'node',
+        'How long a change waits for the controller. Healthy below 100 ms.',
+      ),
+      chart('metadata_lag', 'node', 'Delay of the last metadata change on a broker. Healthy below 1 s.'),
+    ],
+  },
+  {
+    id: 'transactions',
+    label: 'Transactions',
+    charts: [
+      withItem(chart('requests', 'none', 'Commits and aborts. Healthy if it follows the traffic.'), 'EndTxn'),
+      withItem(requestTime, 'EndTxn'),
+      problem('late_transactions', 'A hanging transaction blocks read_committed. Healthy at 0.'),
+      chart(
+        'verification_time',
+        'node',
+        'A leader asks the coordinator about a transaction. Healthy while steady.',
+      ),
+      problem('verification_failures', 'Batches that the coordinator did not confirm. Healthy at 0.'),
+      chart('producer_ids', 'node', 'Producers that the partitions track. Healthy while it does not grow.'),
+    ],
+  },
+  {
+    id: 'runtime',
+    label: 'Runtime',
+    hasNodeFilter: true,
+    charts: [
+      chart('heap_used', 'node', 'Memory of objects. Healthy if it falls after each garbage collection.'),
+      chart('gc_time', 'node', 'Time that a node spends to free memory. Healthy below 5 %.'),
+      chart('non_heap_used', 'node', 'Code in a JVM, buffers in the local cluster. Healthy while steady.'),
+      chart('network_idle', 'node', 'Time in which the network threads have no work. Healthy above 30 %.'),
+      chart('flush_time', 'node', 'Time to sync a log to the disk. Healthy below 100 ms.'),
+      chart(
+        'event_loop_delay',
+        'node',
+        'How late timers run; only for Loupe’s brokers. Healthy below 50 ms.',
+      ),
+    ],
+  },
+]
+
+/** Returns null if the chart does not exist in this version. */
+export function pinnedChart({ chart: id, item }: PinnedChart): Chart | null {
+  const known = DASHBOARDS.flatMap(({ charts }) => charts).find((one) => one.id === id)
+  if (known !== undefined) return withItem(known, item)
+  const definition = metricDefinitionOf(id)
+  return (
+    definition && {
+      id,
+      title: definition.title,
+      text: definition.source?.mbean ?? '',
+      definition,
+      queries: [{ metric: id, by: 'node' }],
+      item: '',
+    }
+  )
+}

@@ -1,0 +1,149 @@
+import { Trash2 } from 'lucide-react'
+import { useState } from 'react'
+import { type MetricsEndpoint, type MetricsStatus, WebAddress } from '#contract/metrics'
+import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { useConnectionId } from '../../domain/connection-context.tsx'
+import { errorMessage } from '../../domain/describe-error.tsx'
+import { StateDot } from '../../ui/badge.tsx'
+import { Button, IconButton } from '../../ui/button.tsx'
+import { CopyButton } from '../../ui/copy-button.tsx'
+import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
+import { SelectField } from '../../ui/select-field.tsx'
+import { TextField } from '../../ui/text-field.tsx'
+import { nodeLabel } from './board.ts'
+import { useAction, useNames } from './queries.ts'
+
+const EXAMPLES = {
+  prometheus: 'http://broker-1:9404/metrics',
+  jolokia: 'http://broker-1:8778/jolokia',
+} as const
+
+/** Lists the metrics addresses of the nodes. For a remote cluster, the user can add and remove them. */
+export function EndpointsDialog({
+  endpoints,
+  onClose,
+}: {
+  readonly endpoints: MetricsStatus['endpoints']
+  readonly onClose: () => void
+}) {
+  const isLocal = useConnectionId() === LOCAL_CONNECTION_ID
+  const nextBroker = useNames('leaders', 'node').find((id) => !endpoints.some(({ node }) => node === id))
+  const [typedNode, setTypedNode] = useState<string | null>(null)
+  const [kind, setKind] = useState<MetricsEndpoint['kind']>('prometheus')
+  const [url, setUrl] = useState('')
+  const [login, setLogin] = useState({ user: '', password: '' })
+  const [isSubmitted, setIsSubmitted] = useState(false)
+  const action = useAction(() => {
+    setTypedNode(null)
+    setUrl('')
+    setIsSubmitted(false)
+  })
+  const nodeText = typedNode ?? nextBroker ?? ''
+  const endpoint = { node: nodeText.trim(), kind, url: url.trim() }
+  const urlProblem = WebAddress.safeParse(endpoint.url).error?.issues[0]?.message
+  const submit = () => {
+    setIsSubmitted(true)
+    if (endpoint.node === '' || urlProblem !== undefined) return
+    action.mutate(({ client, connectionId }) =>
+      client.metrics.addEndpoint({ connectionId, endpoint, login: login.user === '' ? null : login }),
+    )
+  }
+  return (
+    <Dialog
+      isOpen
+      title="Metrics addresses"
+      width={600}
+      onClose={onClose}
+      onSubmit={submit}
+      result={action.isError && <DialogProblem>{errorMessage(action.error)}</DialogProblem>}
+      footer={
+        isLocal ? (
+          <Button onClick={onClose}>Close</Button>
+        ) : (
+          <DialogFooter
+            confirmLabel="Test and add"
+            cancelLabel="Close"
+            isBusy={action.isPending}
+            onCancel={onClose}
+          />
+        )
+      }
+    >
+      <p className="secondary">
+        {isLocal
+          ? 'Each node also serves /metrics for Prometheus on the same port.'
+          : 'Add the jmx_exporter or the Jolokia agent of each broker and controller.'}
+      </p>
+      {endpoints.map(({ node, url: address, problem }) => (
+        <div key={node} className="metric-endpoint">
+          <StateDot tone={problem === null ? 'good' : 'bad'} label={nodeLabel(node)} />
+          <div>
+            <span className="mono">{address}</span>
+            <p className="secondary">{problem}</p>
+          </div>
+          {isLocal ? (
+            <CopyButton isSmall text={address} what="address" />
+          ) : (
+            <IconButton
+              isSmall
+              label={`Remove the address of ${nodeLabel(node)}`}
+              icon={<Trash2 size={14} />}
+              onClick={() =>
+                action.mutate(({ client, connectionId }) =>
+                  client.metrics.removeEndpoint({ connectionId, node }),
+                )
+              }
+            />
+          )}
+        </div>
+      ))}
+      {!isLocal && (
+        <>
+          <div className="metric-fields">
+            <TextField
+              label="Broker id or node name"
+              maxLength={200}
+              value={nodeText}
+              onChange={setTypedNode}
+              error={isSubmitted && endpoint.node === '' ? 'Enter an id or a name.' : null}
+            />
+            <SelectField
+              label="Format"
+              value={kind}
+              onChange={setKind}
+              options={[
+                { value: 'prometheus', label: 'Prometheus (jmx_exporter)' },
+                { value: 'jolokia', label: 'Jolokia' },
+              ]}
+            />
+          </div>
+          <TextField
+            autoFocus
+            isData
+            label="Address"
+            placeholder={EXAMPLES[kind]}
+            value={url}
+            error={isSubmitted ? urlProblem : null}
+            onChange={(text) => {
+              setUrl(text)
+              if (text.includes('/jolokia')) setKind('jolokia')
+            }}
+          />
+          <div className="metric-fields">
+            <TextField
+              label="User (optional)"
+              value={login.user}
+              onChange={(user) => setLogin({ ...login, user })}
+            />
+            <TextField
+              isSecret
+              label="Password"
+              value={login.password}
+              onChange={(password) => setLogin({ ...login, password })}
+            />
+          </div>
+        </>
+      )}
+    </Dialog>
+  )
+}

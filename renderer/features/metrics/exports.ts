@@ -1,0 +1,68 @@
+/** Files for other programs. */
+import type { AppClient } from '#contract'
+import type { MetricUnit } from '#contract/metric-catalog'
+import type { TimeSeries } from '../../ui/charts/time-series.ts'
+import { DASHBOARDS, titleOf, withItem } from './dashboards.ts'
+
+const GRAFANA_UNITS: Readonly<Record<MetricUnit, string>> = {
+  count: 'short',
+  records: 'short',
+  'records/s': 'cps',
+  '/s': 'ops',
+  bytes: 'bytes',
+  'bytes/s': 'binBps',
+  ms: 'ms',
+  '%': 'percent',
+}
+
+/** A gap is an empty cell. A name that a spreadsheet would run as a formula gets an apostrophe. */
+export function csvOf({ timesMs, series }: TimeSeries, unit: MetricUnit): string {
+  const header = [
+    'time',
+    ...series.map(({ name }) => `"${name.replace(/^[=+\-@\t\r]/, "'$&").replaceAll('"', '""')} (${unit})"`),
+  ]
+  const rows = timesMs.map((timeMs, index) => [
+    new Date(timeMs).toISOString(),
+    ...series.map(({ values }) => values[index] ?? ''),
+  ])
+  return [header, ...rows].map((cells) => `${cells.join(',')}\n`).join('')
+}
+
+/** Returns a Grafana dashboard with one row for each dashboard. Charts without a Prometheus series are omitted. */
+export async function grafanaDashboard(client: AppClient): Promise<string> {
+  const panels: object[] = []
+  const datasource = { type: 'prometheus', uid: '$datasource' }
+  let y = 0
+  for (const { label, charts, filter } of DASHBOARDS) {
+    panels.push({ type: 'row', title: label, gridPos: { x: 0, y: y++, w: 24, h: 1 } })
+    let count = 0
+    for (const chart of charts.map((one) => withItem(one, filter?.initial ?? ''))) {
+      const expressions = await client.metrics.promql({ queries: [...chart.queries] })
+      if (expressions.includes(null)) continue
+      panels.push({
+        type: 'timeseries',
+        title: titleOf(chart),
+        description: chart.text,
+        datasource,
+        gridPos: { x: (count % 3) * 8, y: y + Math.floor(count / 3) * 7, w: 8, h: 7 },
+        fieldConfig: { defaults: { unit: GRAFANA_UNITS[chart.definition.unit], min: 0 }, overrides: [] },
+        targets: expressions.map((expr, index) => ({
+          refId: String.fromCharCode(65 + index),
+          expr,
+          legendFormat: chart.queries[index]?.label ?? '__auto',
+        })),
+      })
+      count += 1
+    }
+    y += Math.ceil(count / 3) * 7
+  }
+  const dashboard = {
+    title: 'Kafka',
+    schemaVersion: 39,
+    graphTooltip: 1,
+    time: { from: 'now-1h', to: 'now' },
+    templating: { list: [{ name: 'datasource', type: 'datasource', query: 'prometheus' }] },
+    panels: panels.map((panel, index) => ({ id: index + 1, ...panel })),
+  }
+  return JSON.stringify(dashboard, null, 2)
+}

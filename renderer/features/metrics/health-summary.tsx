@@ -1,0 +1,37 @@
+import type { MetricsStatus } from '#contract/metrics'
+import { plural } from '../../lib/format-number.ts'
+import { StateDot, type StateDotProps } from '../../ui/badge.tsx'
+import { type Board, formatMoment } from './board.ts'
+
+/** One sentence about the health of the cluster, with the latest changes of its brokers. */
+export function HealthSummary({ board: { status, rules, events, timeZone } }: { readonly board: Board }) {
+  if (status === undefined) return <StateDot tone="busy" label="Taking the first sample" />
+  const story = events
+    .filter(({ tone }) => tone !== 'neutral')
+    .slice(-2)
+    .map(({ text, timeMs }) => `${text} at ${formatMoment(timeMs, timeZone)}.`)
+  return (
+    <>
+      <span className="metric-health">
+        <StateDot {...healthOf(status, rules)} />
+      </span>
+      <span className="truncate">{status.clusterProblem ?? story.join(' ')}</span>
+    </>
+  )
+}
+
+function healthOf(
+  { clusterProblem, offlineCount, underReplicatedCount }: MetricsStatus,
+  rules: Board['rules'],
+): StateDotProps {
+  if (clusterProblem !== null) return { tone: 'unknown', label: 'Health unknown' }
+  if (offlineCount > 0) return { tone: 'bad', label: `${plural(offlineCount, 'partition')} offline` }
+  if (underReplicatedCount > 0)
+    return { tone: 'notice', label: `${plural(underReplicatedCount, 'partition')} under-replicated` }
+  const firing = rules.filter(({ state }) => state === 'firing')
+  if (firing.length === 0) return { tone: 'good', label: 'Healthy now' }
+  return {
+    tone: firing.some(({ severity }) => severity === 'critical') ? 'bad' : 'notice',
+    label: `${plural(firing.length, 'alert')} firing`,
+  }
+}

@@ -1,0 +1,59 @@
+/** Arranges the names of MBeans as a tree: domain, type, name, and the other properties. */
+
+export interface TreeNode {
+  readonly key: string
+  readonly label: string
+  readonly children: Map<string, TreeNode>
+  /** Null for a folder that is not also an MBean. */
+  mbean: string | null
+}
+
+export interface TreeRow {
+  readonly node: TreeNode
+  readonly level: number
+  /** Undefined without children. */
+  readonly isOpen: boolean | undefined
+}
+
+const collator = new Intl.Collator('en', { numeric: true })
+
+export function mbeanTree(names: readonly string[]): TreeNode {
+  const root: TreeNode = { key: '', label: '', children: new Map(), mbean: null }
+  for (const name of names) {
+    const colon = name.indexOf(':')
+    const pairs: readonly string[] = name.slice(colon + 1).match(/(?:"(?:[^"\\]|\\.)*"|[^,])+/g) ?? []
+    const valueOf = (key: string) => pairs.find((pair) => pair.startsWith(key))?.slice(key.length) ?? ''
+    // In reverse order, the topic is before the partition, and the request is before the error.
+    const others = pairs
+      .filter((pair) => !/^(type|name)=/.test(pair))
+      .reverse()
+      .join(', ')
+    let node = root
+    for (const label of [name.slice(0, colon), valueOf('type='), valueOf('name='), others].filter(Boolean)) {
+      const child = node.children.get(label) ?? {
+        key: `${node.key}/${label}`,
+        label,
+        children: new Map(),
+        mbean: null,
+      }
+      node.children.set(label, child)
+      node = child
+    }
+    node.mbean = name
+  }
+  return root
+}
+
+/** The visible rows below a node. */
+export function mbeanRows(
+  parent: TreeNode,
+  isOpen: (node: TreeNode, level: number) => boolean,
+  level = 1,
+): TreeRow[] {
+  return [...parent.children.values()]
+    .sort((a, b) => collator.compare(a.label, b.label))
+    .flatMap((node) => {
+      const row = { node, level, isOpen: node.children.size === 0 ? undefined : isOpen(node, level) }
+      return row.isOpen ? [row, ...mbeanRows(node, isOpen, level + 1)] : [row]
+    })
+}

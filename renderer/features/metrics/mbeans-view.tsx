@@ -1,0 +1,185 @@
+import { useDebouncedValue } from '@mantine/hooks'
+import { z } from 'zod'
+import { attributeMetricId } from '#contract/metric-catalog'
+import { errorMessage } from '../../domain/describe-error.tsx'
+import { formatInteger, plural } from '../../lib/format-number.ts'
+import { usePageState } from '../../navigation/page-state.ts'
+import { Button } from '../../ui/button.tsx'
+import { CopyButton } from '../../ui/copy-button.tsx'
+import { EmptyState, ErrorState } from '../../ui/empty-state.tsx'
+import { FilterBox } from '../../ui/filter-box.tsx'
+import { PageScroll } from '../../ui/page.tsx'
+import { SelectField } from '../../ui/select-field.tsx'
+import { type Board, nodeLabel } from './board.ts'
+import { ChartStack } from './chart-stack.tsx'
+import { pinnedChart } from './dashboards.ts'
+import { MBeanTree } from './mbean-tree.tsx'
+import { useMetricsQuery } from './queries.ts'
+
+const Browsing = z.object({
+  node: z.string(),
+  text: z.string(),
+  toggled: z.array(z.string()),
+  selected: z.string().nullable(),
+})
+const SEARCH_DELAY_MS = 200
+const VALUES_INTERVAL_MS = 5_000
+
+/** All MBeans of a node, with their current values. */
+export function MBeansView({ board }: { readonly board: Board }) {
+  const nodes = board.status?.endpoints.map(({ node }) => node)
+  if (nodes === undefined) return null
+  if (nodes.length > 0) return <Browser nodes={nodes} board={board} />
+  return (
+    <EmptyState
+      title="No metrics address"
+      action={
+        <Button variant="primary" onClick={board.editEndpoints}>
+          Add a metrics address
+        </Button>
+      }
+    >
+      Loupe reads MBeans from the Jolokia agent or the jmx_exporter of a broker.
+    </EmptyState>
+  )
+}
+
+function Browser({ nodes, board }: { readonly nodes: readonly string[]; readonly board: Board }) {
+  const [state, setState] = usePageState<z.infer<typeof Browsing>>(
+    'mbeans',
+    { node: '', text: '', toggled: [], selected: null },
+    (stored) => Browsing.safeParse(stored).data ?? null,
+  )
+  const node = nodes.includes(state.node) ? state.node : (nodes[0] ?? '')
+  const [text] = useDebouncedValue(state.text.trim().slice(0, 1_000), SEARCH_DELAY_MS)
+  const { data, error, refetch } = useMetricsQuery(
+    ['mbeans', node],
+    async ({ client, connectionId }, options) => ({
+      ...(await client.metrics.searchMBeans({ connectionId, node, text }, options)),
+      isExpanded: text !== '',
+    }),
+    { version: text },
+  )
+  return (
+    <>
+      <div className="page-toolbar">
+        <SelectField
+          ariaLabel="Node"
+          width={150}
+          value={node}
+          options={nodes.map((value) => ({ value, label: nodeLabel(value) }))}
+          onChange={(next) => setState({ ...state, node: next })}
+        />
+        <FilterBox
+          label="Search MBeans"
+          width={320}
+          value={state.text}
+          onChange={(next) => setState({ ...state, text: next, toggled: [] })}
+        />
+        {data !== undefined && (
+          <span className="muted">
+            {data.names.length < data.matchCount && `${formatInteger(data.names.length)} of `}
+            {plural(data.matchCount, 'MBean')}
+          </span>
+        )}
+      </div>
+      {error !== null && (
+        <ErrorState
+          title="The MBeans cannot be read"
+          message={errorMessage(error)}
+          onRetry={() => void refetch()}
+        />
+      )}
+      {error === null && data?.matchCount === 0 && (
+        <EmptyState title="No MBean matches">
+          Search for parts of a name, for example “BytesIn orders”.
+        </EmptyState>
+      )}
+      {error === null && data !== undefined && data.matchCount > 0 && (
+        <div className="mbean-browser">
+          <MBeanTree {...data} {...state} onChange={(change) => setState({ ...state, ...change })} />
+          {state.selected === null ? (
+            <EmptyState title="Select an MBean">You can show each of its numbers as a chart.</EmptyState>
+          ) : (
+            <Attributes node={node} mbean={state.selected} board={board} />
+          )}
+        </div>
+      )}
+    </>
+  )
+}
+
+function Attributes({
+  node,
+  mbean,
+  board,
+}: {
+  readonly node: string
+  readonly mbean: string
+  readonly board: Board
+}) {
+  const { data = [], error } = useMetricsQuery(
+    ['mbean', node, mbean],
+    ({ client, connectionId }, options) => client.metrics.readMBean({ connectionId, node, mbean }, options),
+    { intervalMs: VALUES_INTERVAL_MS },
+  )
+  const charts =
+    board.status?.pins
+      .flatMap((pin) => pinnedChart(pin) ?? [])
+      .filter(({ id }) => id.startsWith(attributeMetricId({ mbean, attribute: '' }))) ?? []
+  return (
+    <div className="mbean-detail">
+      <PageScroll>
+        <div className="row">
+          <h2 className="mono">{mbean}</h2>
+          <CopyButton isSmall text={mbean} what="name" />
+        </div>
+        {error !== null ? (
+          <p className="secondary">{errorMessage(error)}</p>
+        ) : (
+          <table className="metric-table" aria-label="Attributes">
+            <thead>
+              <tr>
+                <th>Attribute</th>
+                <th>Value</th>
+                <th>
+                  <span className="visually-hidden">Chart</span>
+                </th>
+              </tr>
+            </thead>
+            <tbody>
+              {data.map(({ attribute, text, isNumber }) => {
+                const pin = { chart: attributeMetricId({ mbean, attribute }), item: '' }
+                const isPinned = charts.some(({ id }) => id === pin.chart)
+                return (
+                  <tr key={attribute}>
+                    <th scope="row">{attribute}</th>
+                    <td className="mono" title={text}>
+                      {isNumber ? text.replace(/(\.0*\d{3})\d+$/, '$1') : text}
+                    </td>
+                    <td className="metric-actions">
+                      {isNumber && (
+                        <Button
+                          isSmall
+                          variant="quiet"
+                          onClick={() =>
+                            board.run(({ client, connectionId }) =>
+                              client.metrics.pin({ connectionId, pin, isPinned: !isPinned }),
+                            )
+                          }
+                        >
+                          {isPinned ? 'Unpin' : 'Pin as a chart'}
+                        </Button>
+                      )}
+                    </td>
+                  </tr>
+                )
+              })}
+            </tbody>
+          </table>
+        )}
+      </PageScroll>
+      {charts.length > 0 && <ChartStack name="mbean" charts={charts} board={board} />}
+    </div>
+  )
+}

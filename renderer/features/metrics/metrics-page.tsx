@@ -1,0 +1,141 @@
+import { type ReactNode, useState } from 'react'
+import { z } from 'zod'
+import type { AlertRule } from '#contract/alerts'
+import { errorMessage, Failure } from '../../domain/describe-error.tsx'
+import { useSettings } from '../../domain/settings-context.tsx'
+import { plural } from '../../lib/format-number.ts'
+import { useSearchState } from '../../navigation/navigation.tsx'
+import { Button } from '../../ui/button.tsx'
+import { Page } from '../../ui/page.tsx'
+import { StatusScope } from '../../ui/slots.tsx'
+import { TabPanel, Tabs } from '../../ui/tabs.tsx'
+import { AlertsView } from './alerts-view.tsx'
+import { type Board, formatMoment, nodeLabel } from './board.ts'
+import { DashboardView, PinnedView } from './dashboard-view.tsx'
+import { DASHBOARDS } from './dashboards.ts'
+import { EndpointsDialog } from './endpoints-dialog.tsx'
+import { HealthSummary } from './health-summary.tsx'
+import { MBeansView } from './mbeans-view.tsx'
+import { PageActions } from './page-actions.tsx'
+import { useAction, useAlerts, useMetricsQuery, useStatus } from './queries.ts'
+import { RuleDialog } from './rule-dialog.tsx'
+import { useTimeRange } from './use-time-range.ts'
+import '../../ui/charts/charts.css'
+import './metrics.css'
+
+const VIEWS = [
+  ...DASHBOARDS.map(({ id, label }) => ({ value: id, label })),
+  { value: 'pinned', label: 'Pinned' },
+  { value: 'alerts', label: 'Alerts' },
+  { value: 'mbeans', label: 'All MBeans' },
+]
+const Search = z.object({ view: z.enum(VIEWS.map(({ value }) => value)).catch('health') })
+const TABS_ID = 'metrics'
+
+/** The dashboards, alerts and MBeans of a cluster. */
+export function MetricsPage() {
+  const [{ view }, setSearch] = useSearchState(Search)
+  const { timeZone } = useSettings().settings
+  const { data: status, error, refetch } = useStatus()
+  const { data: alerts } = useAlerts()
+  const time = useTimeRange(status?.sampledAtMs ?? null)
+  const { range } = time
+  const { data: events = [] } = useMetricsQuery(
+    ['events'],
+    ({ client, connectionId }, options) => client.metrics.events({ connectionId, ...range }, options),
+    { version: range },
+  )
+  const [editedRule, editRule] = useState<Partial<AlertRule> | null>(null)
+  const [isEditingEndpoints, setIsEditingEndpoints] = useState(false)
+  const action = useAction()
+  const board: Board = {
+    ...time,
+    timeZone,
+    status,
+    rules: alerts?.rules ?? [],
+    events,
+    editRule,
+    editEndpoints: () => setIsEditingEndpoints(true),
+    run: action.mutate,
+  }
+  const dashboard = DASHBOARDS.find(({ id }) => id === view)
+  const firingCount = board.rules.filter(({ state }) => state === 'firing').length
+  const failed = status?.endpoints.filter(({ problem }) => problem !== null) ?? []
+  const tabs = VIEWS.map((tab) =>
+    tab.value === 'alerts' && firingCount > 0 ? { ...tab, count: firingCount } : tab,
+  )
+  if (status === undefined && error !== null)
+    return (
+      <Page title="Metrics">
+        <Failure what="metrics" error={error} onRetry={() => void refetch()} />
+      </Page>
+    )
+  return (
+    <Page
+      title="Metrics"
+      summary={<HealthSummary board={board} />}
+      actions={<PageActions time={time} board={board} />}
+      toolbar={
+        <div className="metric-tabs">
+          <Tabs
+            id={TABS_ID}
+            label="Dashboards"
+            value={view}
+            options={tabs}
+            onChange={(next) => setSearch({ view: next })}
+          />
+        </div>
+      }
+    >
+      {action.isError && (
+        <Notice text={errorMessage(action.error)}>
+          <Button isSmall onClick={action.reset}>
+            Dismiss
+          </Button>
+        </Notice>
+      )}
+      {status?.storageProblem && (
+        <Notice text={`Samples are not saved, but alerts still work. ${status.storageProblem}`} />
+      )}
+      {failed.length > 0 && (
+        <Notice
+          text={`No metrics from ${failed.map(({ node }) => nodeLabel(node)).join(', ')}. ${failed[0]?.problem}`}
+        >
+          <Button isSmall onClick={board.editEndpoints}>
+            Show addresses
+          </Button>
+        </Notice>
+      )}
+      <TabPanel id={TABS_ID} value={view}>
+        {dashboard !== undefined && <DashboardView key={view} dashboard={dashboard} board={board} />}
+        {view === 'pinned' && <PinnedView board={board} />}
+        {view === 'alerts' && alerts !== undefined && <AlertsView listing={alerts} board={board} />}
+        {view === 'mbeans' && <MBeansView board={board} />}
+      </TabPanel>
+      {status?.sampledAtMs && (
+        <StatusScope>
+          <span>Sampled at {formatMoment(status.sampledAtMs, timeZone)}, every 10 s</span>
+          <span>
+            Admin API
+            {status.endpoints.length > 0 &&
+              ` and ${plural(status.endpoints.length, 'metrics address', 'metrics addresses')}`}
+          </span>
+          {dashboard !== undefined && <span>Drag to zoom</span>}
+        </StatusScope>
+      )}
+      {editedRule !== null && <RuleDialog initial={editedRule} onClose={() => editRule(null)} />}
+      {isEditingEndpoints && (
+        <EndpointsDialog endpoints={status?.endpoints ?? []} onClose={() => setIsEditingEndpoints(false)} />
+      )}
+    </Page>
+  )
+}
+
+function Notice({ text, children }: { readonly text: string; readonly children?: ReactNode }) {
+  return (
+    <div className="metric-notice" role="status">
+      <span className="fill">{text}</span>
+      {children}
+    </div>
+  )
+}

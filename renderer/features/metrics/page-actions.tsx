@@ -1,0 +1,87 @@
+import { ChevronDown, Ellipsis, Pause, Play, X } from 'lucide-react'
+import { formatDuration } from '../../lib/format-duration.ts'
+import { saveFile } from '../../lib/save-file.ts'
+import { Button, IconButton } from '../../ui/button.tsx'
+import { MenuButton } from '../../ui/menu.tsx'
+import { type Board, formatMoment } from './board.ts'
+import { grafanaDashboard } from './exports.ts'
+import { COMPARISONS, SPANS, type useTimeRange } from './use-time-range.ts'
+
+/** The time range, the comparison and the exports. */
+export function PageActions({
+  time,
+  board,
+}: {
+  readonly time: ReturnType<typeof useTimeRange>
+  readonly board: Board
+}) {
+  const { range, compareMs } = time
+  const isLive = time.fixed === null
+  const comparisons = [[range.toMs - range.fromMs, 'The previous range'] as const, ...COMPARISONS]
+  return (
+    <>
+      {compareMs !== 0 && (
+        <Button variant="quiet" title="End the comparison" onClick={() => time.compare(0)}>
+          Dashed: {formatDuration(Math.abs(compareMs))} {compareMs > 0 ? 'earlier' : 'later'}
+          <X size={14} />
+        </Button>
+      )}
+      <MenuButton
+        position="bottom-end"
+        entries={[
+          ...SPANS.map(([spanMs, name]) => ({
+            id: name,
+            label: `Last ${name}`,
+            isChecked: isLive && spanMs === time.spanMs,
+            onSelect: () => time.showLast(spanMs),
+          })),
+          'divider',
+          { caption: 'Compare with' },
+          ...comparisons.map(([earlierMs, label]) => ({
+            id: label,
+            label,
+            isChecked: earlierMs === compareMs,
+            onSelect: () => time.compare(earlierMs === compareMs ? 0 : earlierMs),
+          })),
+        ]}
+      >
+        <Button>
+          {isLive
+            ? `Last ${SPANS.find(([spanMs]) => spanMs === time.spanMs)?.[1] ?? formatDuration(time.spanMs)}`
+            : `${formatMoment(range.fromMs, board.timeZone)} to ${formatMoment(range.toMs, board.timeZone)}`}
+          <ChevronDown size={14} />
+        </Button>
+      </MenuButton>
+      <IconButton
+        label={isLive ? 'Pause the charts' : 'Return to now'}
+        icon={isLive ? <Pause size={16} /> : <Play size={16} />}
+        onClick={() => time.zoom(isLive ? range : null)}
+      />
+      <MenuButton
+        position="bottom-end"
+        entries={[
+          { id: 'endpoints', label: 'Metrics addresses…', onSelect: board.editEndpoints },
+          'divider',
+          {
+            id: 'grafana',
+            label: 'Export a Grafana dashboard',
+            onSelect: () =>
+              board.run(async ({ client }) =>
+                saveFile('kafka-dashboard.json', await grafanaDashboard(client)),
+              ),
+          },
+          {
+            id: 'rules',
+            label: 'Export Prometheus rules',
+            onSelect: () =>
+              board.run(async ({ client, connectionId }) =>
+                saveFile('kafka-rules.yml', (await client.alerts.exportRules({ connectionId })).yaml),
+              ),
+          },
+        ]}
+      >
+        <IconButton label="More actions" icon={<Ellipsis size={16} />} />
+      </MenuButton>
+    </>
+  )
+}

@@ -1,0 +1,134 @@
+import { useState } from 'react'
+import type { AlertRule } from '#contract/alerts'
+import { METRICS, metricDefinitionOf } from '#contract/metric-catalog'
+import { errorMessage } from '../../domain/describe-error.tsx'
+import { formatDuration } from '../../lib/format-duration.ts'
+import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
+import { SelectField } from '../../ui/select-field.tsx'
+import { TextField } from '../../ui/text-field.tsx'
+import { itemLabelOf } from './dashboards.ts'
+import { useAction } from './queries.ts'
+
+const DURATIONS_MS = [0, 20_000, 60_000, 300_000, 900_000, 3_600_000]
+const NEW_RULE = {
+  name: '',
+  metric: 'group_lag',
+  item: '',
+  comparison: 'above',
+  forMs: 60_000,
+  severity: 'warning',
+  isEnabled: true,
+  silencedUntilMs: 0,
+} as const
+
+/** Edits a rule, or adds one if `initial` has no id. */
+export function RuleDialog({
+  initial,
+  onClose,
+}: {
+  readonly initial: Partial<AlertRule>
+  readonly onClose: () => void
+}) {
+  const [rule, setRule] = useState<Omit<AlertRule, 'threshold'>>(() => ({
+    ...NEW_RULE,
+    id: crypto.randomUUID(),
+    ...initial,
+  }))
+  const [thresholdText, setThresholdText] = useState(String(initial.threshold ?? ''))
+  const [isSubmitted, setIsSubmitted] = useState(false)
+  const save = useAction(onClose)
+  const change = (fields: Partial<AlertRule>) => setRule({ ...rule, ...fields })
+  const definition = metricDefinitionOf(rule.metric) ?? METRICS.group_lag
+  const itemLabel = itemLabelOf(definition)
+  const threshold = Number(thresholdText.replace(/\s/g, '') || Number.NaN)
+  const submit = () => {
+    setIsSubmitted(true)
+    const complete = {
+      ...rule,
+      threshold,
+      item: rule.item.trim(),
+      name: rule.name.trim() || definition.title.slice(0, 200),
+    }
+    if (Number.isFinite(threshold))
+      save.mutate(({ client, connectionId }) => client.alerts.saveRule({ connectionId, rule: complete }))
+  }
+  const metrics = [...new Set([...Object.keys(METRICS), rule.metric])].map((value) => ({
+    value,
+    label: metricDefinitionOf(value)?.title ?? value,
+  }))
+  return (
+    <Dialog
+      isOpen
+      title={initial.id === undefined ? 'Add alert rule' : 'Edit alert rule'}
+      width={500}
+      onClose={onClose}
+      onSubmit={submit}
+      result={save.isError && <DialogProblem>{errorMessage(save.error)}</DialogProblem>}
+      footer={<DialogFooter confirmLabel="Save rule" isBusy={save.isPending} onCancel={onClose} />}
+    >
+      <SelectField
+        isSearchable
+        label="Metric"
+        help="Loupe checks each node, topic or group separately."
+        value={rule.metric}
+        options={metrics.sort((a, b) => a.label.localeCompare(b.label))}
+        onChange={(metric) => change({ metric, item: '' })}
+      />
+      {itemLabel !== undefined && (
+        <TextField
+          isData
+          label={itemLabel}
+          placeholder="All"
+          maxLength={1_000}
+          value={rule.item}
+          onChange={(item) => change({ item })}
+        />
+      )}
+      <div className="metric-fields">
+        <SelectField
+          label="Condition"
+          value={rule.comparison}
+          options={[
+            { value: 'above', label: 'Above' },
+            { value: 'below', label: 'Below' },
+          ]}
+          onChange={(comparison) => change({ comparison })}
+        />
+        <TextField
+          autoFocus
+          label={definition.unit === 'count' ? 'Threshold' : `Threshold (${definition.unit})`}
+          value={thresholdText}
+          onChange={setThresholdText}
+          error={isSubmitted && !Number.isFinite(threshold) ? 'Enter a number.' : null}
+        />
+        <SelectField
+          label="Duration"
+          value={String(rule.forMs)}
+          options={[...new Set([...DURATIONS_MS, rule.forMs])].map((ms) => ({
+            value: String(ms),
+            label: ms === 0 ? 'One sample' : formatDuration(ms),
+          }))}
+          onChange={(ms) => change({ forMs: Number(ms) })}
+        />
+      </div>
+      <div className="metric-fields">
+        <TextField
+          label="Name"
+          placeholder={definition.title}
+          maxLength={200}
+          value={rule.name}
+          onChange={(name) => change({ name })}
+        />
+        <SelectField
+          label="Severity"
+          value={rule.severity}
+          options={[
+            { value: 'warning', label: 'Warning' },
+            { value: 'critical', label: 'Critical' },
+          ]}
+          onChange={(severity) => change({ severity })}
+        />
+      </div>
+    </Dialog>
+  )
+}

@@ -1,0 +1,104 @@
+import type { KeyboardEvent } from 'react'
+import { METRICS_INTERVAL_MS, type MetricEvent } from '#contract/metrics'
+import { useStore } from '../../lib/create-store.ts'
+import { timeTicks } from '../../ui/charts/axis.ts'
+import type { CrosshairStore } from '../../ui/charts/crosshair.tsx'
+import { type Board, formatMoment, percentOf } from './board.ts'
+
+/** The space for the text of an event, in percent of the axis. Closer events share one text. */
+const LABEL_PERCENT = 18
+
+/** The events and the time axis. The axis moves the crosshair with the keyboard. */
+export function TimeHeader({
+  board,
+  crosshair,
+}: {
+  readonly board: Board
+  readonly crosshair: CrosshairStore
+}) {
+  const { range, timeZone, events } = board
+  const pointedMs = useStore(crosshair)
+  const atMs = pointedMs ?? range.toMs
+  const spanMs = range.toMs - range.fromMs
+  const ticks = timeTicks(range, timeZone)
+  const left = (timeMs: number) => ({ left: `${percentOf(timeMs, range)}%` })
+  const onKeyDown = (event: KeyboardEvent) => {
+    const stepMs = Math.max(METRICS_INTERVAL_MS, Math.round(spanMs / 100))
+    const move = (toMs = atMs) => crosshair.set(Math.max(range.fromMs, Math.min(range.toMs, toMs)))
+    const actions: Readonly<Record<string, () => void>> = {
+      ArrowLeft: () =>
+        move(event.shiftKey ? events.findLast(({ timeMs }) => timeMs < atMs)?.timeMs : atMs - stepMs),
+      ArrowRight: () =>
+        move(event.shiftKey ? events.find(({ timeMs }) => timeMs > atMs)?.timeMs : atMs + stepMs),
+      Enter: () => board.zoom({ fromMs: (range.fromMs + atMs) / 2, toMs: (range.toMs + atMs) / 2 }),
+      Backspace: () => board.zoom(null),
+      Escape: () => crosshair.set(null),
+    }
+    if (event.altKey || actions[event.key] === undefined) return
+    event.preventDefault()
+    actions[event.key]?.()
+  }
+  const pointed = [
+    formatMoment(atMs, timeZone),
+    ...events
+      .filter(({ timeMs }) => Math.abs(timeMs - atMs) < spanMs / 200)
+      .slice(0, 2)
+      .map(({ text }) => text),
+  ].join(', ')
+  return (
+    <div className="metric-header">
+      <span>{events.length === 0 ? 'No events' : 'Events'}</span>
+      <div className="metric-events">
+        {groupEvents(board).map(({ main, all }) => (
+          <span
+            key={main.timeMs}
+            data-tone={main.tone}
+            style={{ right: `${100 - percentOf(main.timeMs, range)}%`, maxWidth: `${LABEL_PERCENT}%` }}
+            title={all.map(({ timeMs, text }) => `${formatMoment(timeMs, timeZone)} ${text}`).join('\n')}
+          >
+            <span className="truncate">{main.text}</span>
+            {all.length > 1 && ` +${all.length - 1}`}
+          </span>
+        ))}
+      </div>
+      <span>Now</span>
+      <div
+        className="metric-axis"
+        role="slider"
+        tabIndex={0}
+        aria-label="Time of the crosshair"
+        title="Arrow keys move the crosshair, with Shift to the next event. Enter zooms in. Backspace returns to now."
+        aria-valuemin={range.fromMs}
+        aria-valuemax={range.toMs}
+        aria-valuenow={atMs}
+        aria-valuetext={pointed}
+        onKeyDown={onKeyDown}
+        onBlur={() => crosshair.set(null)}
+      >
+        {ticks.ticksMs.map((timeMs) => (
+          <span key={timeMs} style={left(timeMs)}>
+            {ticks.format(timeMs)}
+          </span>
+        ))}
+        {pointedMs !== null && (
+          <b style={{ ...left(atMs), translate: `${-percentOf(atMs, range)}%` }}>{pointed}</b>
+        )}
+      </div>
+    </div>
+  )
+}
+
+/** Failures get a text first, then recoveries, then other events. */
+function groupEvents({ events, range }: Board) {
+  const groups: { readonly main: MetricEvent; readonly all: MetricEvent[] }[] = []
+  for (const event of ['bad', 'good', 'neutral'].flatMap((wanted) =>
+    events.filter(({ tone }) => tone === wanted),
+  )) {
+    const near = groups.find(
+      ({ main }) => Math.abs(percentOf(main.timeMs, range) - percentOf(event.timeMs, range)) <= LABEL_PERCENT,
+    )
+    if (near === undefined) groups.push({ main: event, all: [event] })
+    else near.all.push(event)
+  }
+  return groups
+}

@@ -1,0 +1,64 @@
+import { useMemo, useState } from 'react'
+import { z } from 'zod'
+import { nowMs } from '../../lib/now.ts'
+import { usePageState } from '../../navigation/page-state.ts'
+import type { TimeRange } from '../../ui/charts/time-series.ts'
+
+const MINUTE = 60_000
+const HOUR = 60 * MINUTE
+const DAY = 24 * HOUR
+
+export const SPANS = [
+  [5 * MINUTE, '5 minutes'],
+  [30 * MINUTE, '30 minutes'],
+  [3 * HOUR, '3 hours'],
+  [DAY, '24 hours'],
+  [7 * DAY, '7 days'],
+  [30 * DAY, '30 days'],
+  [90 * DAY, '90 days'],
+] as const
+export const COMPARISONS = [
+  [HOUR, 'One hour earlier'],
+  [DAY, 'One day earlier'],
+  [7 * DAY, 'One week earlier'],
+] as const
+
+const Choice = z.object({
+  spanMs: z.number().positive(),
+  fixed: z.object({ fromMs: z.number(), toMs: z.number() }).nullable(),
+  compareMs: z.number(),
+})
+
+/** The time range of the page. It ends with the latest sample, unless the user has zoomed or paused. */
+export function useTimeRange(sampledAtMs: number | null) {
+  const [choice, setChoice] = usePageState<z.infer<typeof Choice>>(
+    'range',
+    { spanMs: 5 * MINUTE, fixed: null, compareMs: 0 },
+    (stored) => Choice.safeParse(stored).data ?? null,
+  )
+  const [openedAtMs] = useState(nowMs)
+  const { spanMs, fixed } = choice
+  const latestMs = sampledAtMs ?? openedAtMs
+  // Queries for several days are slower, so they run only once per minute.
+  const refreshedAtMs = spanMs > DAY ? Math.ceil(latestMs / MINUTE) * MINUTE : latestMs
+  const range = useMemo(
+    () => fixed ?? { fromMs: refreshedAtMs - spanMs, toMs: refreshedAtMs },
+    [fixed, refreshedAtMs, spanMs],
+  )
+  return {
+    ...choice,
+    range,
+    refreshedAtMs,
+    showLast: (next: number) => setChoice({ ...choice, spanMs: next, fixed: null }),
+    compare: (earlierMs: number) =>
+      setChoice({ ...choice, compareMs: Math.round(earlierMs / 10_000) * 10_000 }),
+    zoom: (next: TimeRange | null) =>
+      setChoice({
+        ...choice,
+        fixed: next && {
+          fromMs: Math.round(Math.min(next.fromMs, next.toMs - MINUTE)),
+          toMs: Math.round(next.toMs),
+        },
+      }),
+  }
+}

@@ -1,0 +1,59 @@
+import { useState } from 'react'
+import { WebAddress } from '#contract/metrics'
+import { errorMessage } from '../../domain/describe-error.tsx'
+import { Button } from '../../ui/button.tsx'
+import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
+import { TextField } from '../../ui/text-field.tsx'
+import { useAction } from './queries.ts'
+
+/** Sets or removes the webhook. `host` belongs to the saved webhook. */
+export function WebhookDialog({
+  host,
+  onClose,
+}: {
+  readonly host: string | undefined
+  readonly onClose: () => void
+}) {
+  const [text, setText] = useState('')
+  const [problem, setProblem] = useState<string>()
+  const action = useAction(onClose)
+  const save = (url: string | null) =>
+    action.mutate(({ client, connectionId }) => client.alerts.setWebhook({ connectionId, url }))
+  const submit = () => {
+    const { data, error } = WebAddress.safeParse(text.trim())
+    setProblem(error?.issues[0]?.message)
+    if (data !== undefined) save(data)
+  }
+  return (
+    <Dialog
+      isOpen
+      title="Webhook"
+      width={500}
+      onClose={onClose}
+      onSubmit={submit}
+      result={action.isError && <DialogProblem>{errorMessage(action.error)}</DialogProblem>}
+      footer={
+        <DialogFooter
+          confirmLabel="Test and save"
+          isBusy={action.isPending}
+          onCancel={onClose}
+          aside={host !== undefined && <Button onClick={() => save(null)}>Remove webhook</Button>}
+        />
+      }
+    >
+      <p className="secondary">
+        Loupe posts JSON when an alert starts or ends. The field “text” has the message, as Slack expects.
+      </p>
+      <TextField
+        autoFocus
+        isData
+        label="Address"
+        help="Loupe stores the address encrypted, and shows only its host."
+        placeholder={`https://${host ?? 'hooks.example.com'}/…`}
+        value={text}
+        onChange={setText}
+        error={problem}
+      />
+    </Dialog>
+  )
+}
