@@ -96,6 +96,15 @@ export const metrics = {
     output: z.object({ timesMs: z.array(TimestampMs), results: z.array(MetricLines) }),
     errors: ['unsupported', 'invalid-input'],
   }),
+  samples: query({
+    doc: 'All samples of a range as time, metric, node, item and value. Above 50,000 rows, means of `stepMs` replace them.',
+    input: Range,
+    output: z.object({
+      stepMs: z.number().nullable(),
+      rows: z.array(z.tuple([TimestampMs, z.string(), z.string(), z.string(), z.number()])),
+    }),
+    errors: ['unsupported'],
+  }),
   names: query({
     doc: 'The nodes or items that have samples of a metric, sorted.',
     input: Connection.extend({ metric: MetricName, by: z.enum(['node', 'item']) }),

@@ -105,6 +105,8 @@ describe('the collector', () => {
       [2],
     ])
     expect(await lastValues({ metric: 'leaders', by: 'node' }, 1)).toEqual([[1]])
+    const { rows } = await service.samples({ connectionId, fromMs: 0, toMs: clock.nowMs() }, context)
+    expect(rows).toContainEqual([clock.nowMs(), 'topic_bytes_in', 'j', 'orders', 200])
     for (const node of ['j', 'p']) {
       const found = collector
         .samplerOf(connectionId)

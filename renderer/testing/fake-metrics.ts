@@ -19,6 +19,7 @@ export function fakeMetrics(): Pick<AppClient, 'metrics' | 'alerts'> {
       names: async () => [],
       events: async () => [],
       promql: reject,
+      samples: reject,
       searchMBeans: reject,
       readMBean: reject,
       addEndpoint: reject,

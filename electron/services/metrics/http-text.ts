@@ -50,9 +50,8 @@ export async function requestText(
   } catch (error) {
     if (error instanceof AppError) throw error
     if (ended.signal.aborted) throw failure('did not respond in time')
-    throw failure(
-      `cannot be reached: ${describeError(error instanceof Error ? (error.cause ?? error) : error)}`,
-    )
+    const reason = describeError(error instanceof Error ? (error.cause ?? error) : error)
+    throw failure(`cannot be reached: ${reason.includes('ECONNREFUSED') ? 'the port is closed' : reason}`)
   } finally {
     clearTimeout(timer)
     signal.removeEventListener('abort', abort)

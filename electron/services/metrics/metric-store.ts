@@ -26,6 +26,7 @@ const SUMMARY_S = 600
 /** The page draws up to 300 points without reducing them again. */
 const MAX_POINTS = 290
 const MAX_LINES = 6
+const MAX_TABLE_ROWS = 50_000
 export const MAX_EVENTS = 200
 
 /** Limits of all connections together. Above them, samples are summarized earlier, and summaries are deleted earlier. */
@@ -159,6 +160,34 @@ export class MetricStore {
     return {
       lines: [...lines].map(([name, values]) => ({ name, values })),
       lineCount: Number(rows[0]?.['total'] ?? 0),
+    }
+  }
+
+  /** The samples of all series. If there are too many, returns the mean of each step. */
+  async samples(connection: ConnectionId, { fromMs, toMs }: Range) {
+    const from = `FROM ${POINTS} JOIN metric_series ON id = series
+      WHERE connection = $1 AND time BETWEEN ${Math.floor(fromMs / 1_000)} AND ${Math.ceil(toMs / 1_000)}`
+    const [size] = await this.#database.run(
+      `SELECT count(*) AS count, count(DISTINCT id) AS series, count(DISTINCT time // 60) AS minutes ${from}`,
+      [connection],
+    )
+    const stepS =
+      Number(size?.['count']) <= MAX_TABLE_ROWS
+        ? 1
+        : 60 * Math.ceil((Number(size?.['series']) * Number(size?.['minutes'])) / MAX_TABLE_ROWS)
+    const rows = await this.#database.run(
+      `SELECT time // ${stepS} AS step, metric, node, item, avg(value) AS value ${from} GROUP BY ALL ORDER BY ALL`,
+      [connection],
+    )
+    return {
+      stepMs: stepS === 1 ? null : stepS * 1_000,
+      rows: rows.map(({ step, metric, node, item, value }): [number, string, string, string, number] => [
+        Number(step) * stepS * 1_000,
+        String(metric),
+        String(node),
+        String(item),
+        Number(value),
+      ]),
     }
   }
 

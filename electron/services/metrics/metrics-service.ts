@@ -2,7 +2,7 @@
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { combineValues } from '#contract/metric-catalog'
-import { MAX_MBEAN_NAMES, type MetricEvent, type MetricLines } from '#contract/metrics'
+import { MAX_MBEAN_NAMES, METRICS_INTERVAL_MS, type MetricEvent, type MetricLines } from '#contract/metrics'
 import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import type { Collector } from './collector.ts'
 import { gridOf, MAX_EVENTS } from './metric-store.ts'
@@ -26,7 +26,9 @@ export function createMetricsService(collector: Collector, activity: AppServices
     status: ({ connectionId }) => statusOf(collector, connectionId),
     series: async ({ connectionId, queries, ...range }, { signal }) => {
       const grid = gridOf(range)
-      const { current } = collector.samplerOf(connectionId)
+      const { current, sampledAtMs } = collector.samplerOf(connectionId)
+      // Samples are not taken at the start of a step. With this offset, they line up with their events.
+      const startS = grid.fromS + Math.floor(((sampledAtMs ?? 0) % METRICS_INTERVAL_MS) / 1_000)
       const results: MetricLines[] = []
       for (const query of queries) {
         signal.throwIfAborted()
@@ -37,10 +39,11 @@ export function createMetricsService(collector: Collector, activity: AppServices
         })
       }
       return {
-        timesMs: Array.from({ length: grid.count }, (_, index) => (grid.fromS + index * grid.stepS) * 1_000),
+        timesMs: Array.from({ length: grid.count }, (_, index) => (startS + index * grid.stepS) * 1_000),
         results,
       }
     },
+    samples: ({ connectionId, ...range }) => store.samples(connectionId, range),
     names: async ({ connectionId, metric, by }) =>
       [...new Set((await store.series(connectionId, { metric })).map((series) => series[by]))].sort(byName),
     events: async ({ connectionId, ...range }, context) => {

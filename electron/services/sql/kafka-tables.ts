@@ -1,7 +1,9 @@
 /** The tables `kafka.*`: the state of a cluster. To add a table, add an entry to `KAFKA_TABLES`. */
+
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
+import { metricDefinitionOf } from '#contract/metric-catalog'
 import type { ConnectionId } from '#contract/values'
 import { inParallel } from '../in-parallel.ts'
 
@@ -250,6 +252,34 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
             one.writtenPerSecond,
           ])
       }),
+  },
+  {
+    name: 'metrics',
+    description:
+      'The samples of the Metrics page in the last 24 hours. An item is a topic, a group or an API.',
+    columns: {
+      time: 'TIMESTAMP',
+      metric: 'VARCHAR',
+      node: 'VARCHAR',
+      item: 'VARCHAR',
+      value: 'DOUBLE',
+      unit: 'VARCHAR',
+    },
+    read: async ({ services, connectionId, nowMs, signal, note }) => {
+      const { rows, stepMs } = await services.metrics.samples(
+        { connectionId, fromMs: nowMs - LAG_HISTORY_MS, toMs: nowMs },
+        { signal },
+      )
+      if (stepMs !== null) note(`Each row of kafka.metrics is the mean of ${stepMs / 60_000} min.`)
+      return rows.map(([timeMs, metric, node, item, value]) => [
+        new Date(timeMs).toISOString(),
+        metric,
+        node || null,
+        item || null,
+        value,
+        metricDefinitionOf(metric)?.unit,
+      ])
+    },
   },
   {
     name: 'acls',

@@ -4,6 +4,7 @@ import { useStore } from '../../lib/create-store.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import type { CrosshairStore } from '../../ui/charts/crosshair.tsx'
+import { nearestIndex } from '../../ui/charts/time-series.ts'
 import { type Board, percentOf } from './board.ts'
 import { ChartMenu } from './chart-menu.tsx'
 import { ChartPlot } from './chart-plot.tsx'
@@ -91,7 +92,7 @@ function NoSamples({ chart: { definition, item }, board }: Omit<ChartRowProps, '
 /** The legend. It follows the crosshair, and then shows the values at this time. */
 function Readout({ chart, board, crosshair, data }: ChartRowProps & { readonly data: ChartData }) {
   const atMs = useStore(crosshair)
-  const index = data.timesMs.findLastIndex((timeMs) => timeMs <= (atMs ?? 0))
+  const index = nearestIndex(data.timesMs, atMs ?? 0)
   const textOf = (value: number | null = null) =>
     value === null ? 'no sample' : formatValue(value, chart.definition.unit)
   const lines = data.series.filter(({ isDashed }) => !isDashed)

@@ -7,8 +7,9 @@ import { roundUp } from '../../ui/charts/axis.ts'
 export function valueParts(value: number, unit: MetricUnit): readonly [string, string] {
   if (unit.startsWith('bytes')) {
     const [, number = '', name = ''] = /^(.*)\s(\S+)$/.exec(formatBytes(Math.round(value))) ?? []
-    return [number, unit.replace('bytes', name)]
+    return [number.replace(/\.0+$/, ''), unit.replace('bytes', name)]
   }
+  if (unit === 'ms' && value >= 1_000) return [valueParts(value / 1_000, 'count')[0], 's']
   const number =
     Math.abs(value) < 10 ? String(Number(value.toPrecision(2))) : formatCompact(Math.round(value))
   return [number, unit === 'count' ? '' : unit]
