@@ -2,7 +2,7 @@
 
 import { acls } from './acls.ts'
 import { activity } from './activity.ts'
-import { alerts } from './alerts.ts'
+
 import { brokers } from './brokers.ts'
 import { changes } from './changes.ts'
 import { connections } from './connections.ts'
@@ -37,7 +37,6 @@ export const contract = {
   offsets,
   history,
   metrics,
-  alerts,
   transactions,
   schemas,
   sql,

@@ -206,7 +206,6 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
       }),
       history: createHistoryService({ store: historyStore, clock, last: (id) => sampler.last(id) }),
       metrics: createMetricsService(collector, activity.service),
-      alerts: collector.alerts.service,
       transactions: createTransactionsService(connections, clock),
       acls: createAclsService(connections),
       quotas: createQuotasService(connections),

@@ -79,7 +79,7 @@ export function createFakeClient(options: FakeClientOptions = {}): AppClient {
     groups: fakeGroups(context),
     offsets: fakeOffsets(context),
     history: fakeHistory(context),
-    ...fakeMetrics(),
+    metrics: fakeMetrics(),
     transactions: fakeTransactions(context),
     messages: fakeMessages(context),
     producing: fakeProducing(context),

@@ -2,36 +2,32 @@ import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
 
 /** A cluster without samples, endpoints and rules. */
-export function fakeMetrics(): Pick<AppClient, 'metrics' | 'alerts'> {
+export function fakeMetrics(): AppClient['metrics'] {
   const reject = () => Promise.reject(new AppError('unsupported', 'The preview has no metrics.'))
   return {
-    metrics: {
-      status: async () => ({
-        sampledAtMs: null,
-        clusterProblem: null,
-        storageProblem: null,
-        underReplicatedCount: 0,
-        offlineCount: 0,
-        endpoints: [],
-        pins: [],
-      }),
-      series: async () => ({ timesMs: [], results: [] }),
-      names: async () => [],
-      events: async () => [],
-      promql: reject,
-      samples: reject,
-      searchMBeans: reject,
-      readMBean: reject,
-      addEndpoint: reject,
-      removeEndpoint: reject,
-      pin: reject,
-    },
-    alerts: {
-      list: async () => ({ rules: [], history: [], webhook: null, hasDesktopNotifications: false }),
-      saveRule: reject,
-      deleteRule: reject,
-      setWebhook: reject,
-      exportRules: reject,
-    },
+    status: async () => ({
+      sampledAtMs: null,
+      clusterProblem: null,
+      storageProblem: null,
+      underReplicatedCount: 0,
+      offlineCount: 0,
+      endpoints: [],
+      pins: [],
+    }),
+    series: async () => ({ timesMs: [], results: [] }),
+    names: async () => [],
+    events: async () => [],
+    promql: reject,
+    samples: reject,
+    searchMBeans: reject,
+    readMBean: reject,
+    addEndpoint: reject,
+    removeEndpoint: reject,
+    pin: reject,
+    listAlerts: async () => ({ rules: [], history: [], webhook: null, hasDesktopNotifications: false }),
+    saveRule: reject,
+    deleteRule: reject,
+    setWebhook: reject,
+    exportRules: reject,
   }
 }

@@ -1,5 +1,5 @@
 /** Decides which alerts of one cluster start and end. It has no I/O. */
-import type { Alert, AlertRule, RuleState } from '#contract/alerts'
+import type { Alert, AlertRule, RuleState } from '#contract/metrics'
 import { MAX_PAUSE_MS } from './cluster-sampler.ts'
 import { isSelected, type Sample, seriesKey } from './sample.ts'
 
@@ -58,8 +58,17 @@ export class AlertChecker {
       rule.comparison === 'above' ? value - rule.threshold : rule.threshold - value
     const beyond = selected.filter((sample) => excess(sample) > 0).sort((a, b) => excess(b) - excess(a))
     const before = this.#progress.get(id)
-    const sinceMs = new Map(beyond.map(seriesKey).map((key) => [key, before?.sinceMs.get(key) ?? nowMs]))
-    const hasData = selected.length > 0
+    // Healthy series do not resolve an alert while the series that caused it has no samples.
+    const isCauseMissing =
+      before !== undefined &&
+      before.sinceMs.size > 0 &&
+      beyond.length === 0 &&
+      this.#firing(id) !== undefined &&
+      !selected.some((sample) => before.sinceMs.has(seriesKey(sample)))
+    const sinceMs = isCauseMissing
+      ? before.sinceMs
+      : new Map(beyond.map(seriesKey).map((key) => [key, before?.sinceMs.get(key) ?? nowMs]))
+    const hasData = selected.length > 0 && !isCauseMissing
     const lastDataMs = hasData ? nowMs : (before?.lastDataMs ?? nowMs)
     this.#progress.set(id, { sinceMs, hasData, lastDataMs })
     if (nowMs - lastDataMs > MAX_MISSING_MS) this.#end(id, lastDataMs)

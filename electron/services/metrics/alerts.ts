@@ -1,9 +1,9 @@
-/** The alerts area: checks rules, keeps the history, and sends notifications. */
+/** Checks alert rules, keeps the history, and sends notifications. */
 import { type Clock, delay } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
 import { MIB } from '#broker/base/units'
 import type { AppServices } from '#contract'
-import type { Alert, AlertRule } from '#contract/alerts'
+import type { Alert, AlertRule } from '#contract/metrics'
 import type { ConnectionId } from '#contract/values'
 import type { Platform } from '../../platform/platform.ts'
 import { AlertChecker } from './alert-checker.ts'
@@ -32,8 +32,11 @@ export class Alerts {
     this.#options = options
   }
 
-  readonly service: AppServices['alerts'] = {
-    list: async ({ connectionId }) => {
+  readonly service: Pick<
+    AppServices['metrics'],
+    'listAlerts' | 'saveRule' | 'deleteRule' | 'setWebhook' | 'exportRules'
+  > = {
+    listAlerts: async ({ connectionId }) => {
       const { rules, webhook } = this.#options.settings.of(connectionId)
       const checker = this.#checkerOf(connectionId)
       return {

@@ -1,4 +1,4 @@
-/** The metrics area: stored series, events, endpoints and the MBean browser. */
+/** The metrics area: stored series, events, alerts, endpoints and the MBean browser. */
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { combineValues } from '#contract/metric-catalog'
@@ -23,6 +23,7 @@ export function createMetricsService(collector: Collector, activity: AppServices
   } = collector
   return {
     ...endpointMethods(collector),
+    ...collector.alerts.service,
     status: ({ connectionId }) => statusOf(collector, connectionId),
     series: async ({ connectionId, queries, ...range }, { signal }) => {
       const grid = gridOf(range)

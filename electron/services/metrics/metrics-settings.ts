@@ -2,10 +2,9 @@
 import path from 'node:path'
 import { z } from 'zod'
 import type { Logger } from '#broker/base/logger'
-import { Alert, AlertRule } from '#contract/alerts'
 import { AppError } from '#contract/errors'
 import type { MetricId } from '#contract/metric-catalog'
-import { MetricsEndpoint, PinnedChart } from '#contract/metrics'
+import { Alert, AlertRule, MetricsEndpoint, PinnedChart } from '#contract/metrics'
 import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { JsonStore } from '../../store/json-store.ts'
 

@@ -1,6 +1,5 @@
 /** Converts queries and alert rules for Prometheus. */
-import type { AlertRule } from '#contract/alerts'
-import type { MetricQuery } from '#contract/metrics'
+import type { AlertRule, MetricQuery } from '#contract/metrics'
 import { selectorOf } from './prometheus-reader.ts'
 import { definitionOf } from './sample.ts'
 

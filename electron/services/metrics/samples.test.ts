@@ -63,6 +63,14 @@ describe('a rule with a duration of 20 seconds', () => {
     expect(run([1, 1, 1], { stepMs }).history).toEqual([])
   })
 
+  it('does not resolve while only other nodes respond', () => {
+    const checker = new AlertChecker([])
+    const healthy = { ...sample('under_min_isr', 0), node: '2' }
+    for (const nowMs of [0, 20_000]) checker.check(RULES, [healthy, sample('under_min_isr', 4)], nowMs)
+    for (const nowMs of [30_000, 40_000]) expect(checker.check(RULES, [healthy], nowMs)).toEqual([])
+    expect(checker.check(RULES, [sample('under_min_isr', 0)], 50_000)).toMatchObject([{ endedAtMs: 50_000 }])
+  })
+
   it('has a history but no notifications while it is silenced', () => {
     expect(run([1, 1, 1], { silencedUntilMs: 2e9 })).toMatchObject({
       counts: [0, 0, 0],

@@ -1,7 +1,7 @@
 import { Ellipsis } from 'lucide-react'
 import { useState } from 'react'
-import type { Alert, AlertListing, AlertRule, RuleState } from '#contract/alerts'
 import { metricDefinitionOf } from '#contract/metric-catalog'
+import type { Alert, AlertListing, AlertRule, RuleState } from '#contract/metrics'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { nowMs } from '../../lib/now.ts'
 import { Badge, StateDot, type StateDotProps } from '../../ui/badge.tsx'
@@ -100,7 +100,7 @@ function RuleRow({ rule, board }: { readonly rule: AlertListing['rules'][number]
   const { title = '', unit = 'count' } = metricDefinitionOf(rule.metric) ?? {}
   const save = (change: Partial<AlertRule>) =>
     board.run(({ client, connectionId }) =>
-      client.alerts.saveRule({ connectionId, rule: { ...rule, ...change } }),
+      client.metrics.saveRule({ connectionId, rule: { ...rule, ...change } }),
     )
   const isSilenced = rule.silencedUntilMs > nowMs()
   return (
@@ -143,7 +143,7 @@ function RuleRow({ rule, board }: { readonly rule: AlertListing['rules'][number]
               isDanger: true,
               onSelect: () =>
                 board.run(({ client, connectionId }) =>
-                  client.alerts.deleteRule({ connectionId, id: rule.id }),
+                  client.metrics.deleteRule({ connectionId, id: rule.id }),
                 ),
             },
           ]}

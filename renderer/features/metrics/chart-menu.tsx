@@ -1,7 +1,7 @@
 import { ChevronDown } from 'lucide-react'
 import { type RefObject, useState } from 'react'
-import type { AlertRule } from '#contract/alerts'
 import { AppError } from '#contract/errors'
+import type { AlertRule } from '#contract/metrics'
 import { copyText } from '../../lib/clipboard.ts'
 import { saveFile } from '../../lib/save-file.ts'
 import { TimeSeriesTable } from '../../ui/charts/time-series-table.tsx'

@@ -27,7 +27,9 @@ export async function chartPicture(
   const style = getComputedStyle(element)
   // An image has no access to the CSS variables of the page.
   const resolve = (text: string) =>
-    text.replace(/var\((--[\w-]+)\)/g, (_, name: string) => style.getPropertyValue(name))
+    text.replace(/var\((--[\w-]+)\)/g, (variable, name: string) =>
+      name.startsWith('--size') ? style.getPropertyValue(name) : computedColor(element, variable),
+    )
   const source = resolve(new XMLSerializer().serializeToString(svg))
     .replace(/ style="[^"]*"/g, '')
     .replace('<svg', '<svg font-family="sans-serif"')
@@ -67,4 +69,14 @@ export async function chartPicture(
   return new Promise((done, reject) =>
     canvas.toBlob((blob) => (blob === null ? reject(failure) : done(blob))),
   )
+}
+
+/** The colour tokens use `light-dark()`, which a canvas does not support. */
+function computedColor(parent: HTMLElement, color: string): string {
+  const probe = document.createElement('span')
+  probe.style.color = color
+  parent.append(probe)
+  const computed = getComputedStyle(probe).color
+  probe.remove()
+  return computed
 }

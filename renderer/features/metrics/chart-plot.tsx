@@ -1,5 +1,5 @@
 import { type PointerEvent, useMemo, useRef, useState } from 'react'
-import type { AlertRule } from '#contract/alerts'
+import type { AlertRule } from '#contract/metrics'
 import { maximumOf } from '../../ui/charts/axis.ts'
 import { TimeSeriesPlot } from '../../ui/charts/time-series-plot.tsx'
 import type { Board } from './board.ts'

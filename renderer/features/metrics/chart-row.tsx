@@ -95,7 +95,10 @@ function Readout({ chart, board, crosshair, data }: ChartRowProps & { readonly d
   const index = nearestIndex(data.timesMs, atMs ?? 0)
   const textOf = (value: number | null = null) =>
     value === null ? 'no sample' : formatValue(value, chart.definition.unit)
-  const lines = data.series.filter(({ isDashed }) => !isDashed)
+  const all = data.series.filter(({ isDashed }) => !isDashed)
+  // The names and values of six topics do not fit, so the crosshair shows the largest four.
+  const largest = all.toSorted((a, b) => (b.values[index] ?? -1) - (a.values[index] ?? -1)).slice(0, 4)
+  const lines = atMs !== null && chart.queries[0]?.by === 'item' ? largest : all
   return (
     <div className="metric-readout">
       <i style={{ flexBasis: `${atMs === null ? 0 : percentOf(atMs, board.range)}%` }} />
@@ -121,7 +124,7 @@ function Readout({ chart, board, crosshair, data }: ChartRowProps & { readonly d
             `vs ${textOf(data.series.find((line) => line.name === `${name}, compared`)?.values[index])}`}
         </span>
       ))}
-      {data.hiddenCount > 0 && <span>{data.hiddenCount} not shown</span>}
+      {atMs === null && data.hiddenCount > 0 && <span className="metric-more">{data.hiddenCount} more</span>}
     </div>
   )
 }

@@ -1,6 +1,6 @@
 import { type ReactNode, useState } from 'react'
 import { z } from 'zod'
-import type { AlertRule } from '#contract/alerts'
+import type { AlertRule } from '#contract/metrics'
 import { errorMessage, Failure } from '../../domain/describe-error.tsx'
 import { useSettings } from '../../domain/settings-context.tsx'
 import { plural } from '../../lib/format-number.ts'

@@ -75,7 +75,7 @@ export function PageActions({
             label: 'Export Prometheus rules',
             onSelect: () =>
               board.run(async ({ client, connectionId }) =>
-                saveFile('kafka-rules.yml', (await client.alerts.exportRules({ connectionId })).yaml),
+                saveFile('kafka-rules.yml', (await client.metrics.exportRules({ connectionId })).yaml),
               ),
           },
         ]}

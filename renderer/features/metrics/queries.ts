@@ -42,7 +42,7 @@ export function useStatus() {
 export function useAlerts() {
   return useMetricsQuery(
     ['alerts'],
-    ({ client, connectionId }, options) => client.alerts.list({ connectionId }, options),
+    ({ client, connectionId }, options) => client.metrics.listAlerts({ connectionId }, options),
     { intervalMs: STATUS_INTERVAL_MS },
   )
 }

@@ -1,6 +1,6 @@
 import { useState } from 'react'
-import type { AlertRule } from '#contract/alerts'
 import { METRICS, metricDefinitionOf } from '#contract/metric-catalog'
+import type { AlertRule } from '#contract/metrics'
 import { errorMessage } from '../../domain/describe-error.tsx'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
@@ -50,7 +50,7 @@ export function RuleDialog({
       name: rule.name.trim() || definition.title.slice(0, 200),
     }
     if (Number.isFinite(threshold))
-      save.mutate(({ client, connectionId }) => client.alerts.saveRule({ connectionId, rule: complete }))
+      save.mutate(({ client, connectionId }) => client.metrics.saveRule({ connectionId, rule: complete }))
   }
   const metrics = [...new Set([...Object.keys(METRICS), rule.metric])].map((value) => ({
     value,

@@ -75,11 +75,13 @@ export function TimeHeader({
         onKeyDown={onKeyDown}
         onBlur={() => crosshair.set(null)}
       >
-        {ticks.ticksMs.map((timeMs) => (
-          <span key={timeMs} style={left(timeMs)}>
-            {ticks.format(timeMs)}
-          </span>
-        ))}
+        {ticks.ticksMs
+          .filter((timeMs) => pointedMs === null || Math.abs(timeMs - atMs) > spanMs / 10)
+          .map((timeMs) => (
+            <span key={timeMs} style={left(timeMs)}>
+              {ticks.format(timeMs)}
+            </span>
+          ))}
         {pointedMs !== null && (
           <b style={{ ...left(atMs), translate: `${-percentOf(atMs, range)}%` }}>{pointed}</b>
         )}

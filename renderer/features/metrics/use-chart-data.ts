@@ -17,8 +17,7 @@ export interface ChartData extends TimeSeries {
   readonly hiddenCount: number
 }
 
-/** Lines that are not brokers avoid the colours of the first three brokers. */
-const COLORS = ['--accent', '--text-muted', '--cat-3', '--cat-4', '--cat-5', '--cat-6']
+const CATEGORIES = Array.from({ length: 9 }, (_, index) => `--cat-${index}`)
 
 /** Loads the lines of a chart. The lines of a compared range are dashed. */
 export function useChartData(chart: Chart, { range, refreshedAtMs, compareMs }: Board) {
@@ -37,25 +36,21 @@ export function useChartData(chart: Chart, { range, refreshedAtMs, compareMs }: 
         )
       const { timesMs, results } = await read(0)
       const earlier = compareMs === 0 ? [] : (await read(compareMs)).results
-      const names: string[] = []
+      const colors = new Map<string, string>()
       const linesOf = (all: typeof results) =>
         all.flatMap(({ lines }, index) =>
           lines.map(({ name: key, values }): ChartLine => {
             const { by, label } = chart.queries[index] ?? {}
             const name = label ?? (by === 'node' ? nodeLabel(key) : key || chart.title)
-            if (!names.includes(name)) names.push(name)
             const brokerId = by === 'node' ? brokerIdOf(key) : null
-            const token =
-              key.startsWith('controller ') &&
-              lines.filter((line) => line.name.startsWith('controller ')).length === 1
-                ? '--text-muted'
-                : COLORS[names.indexOf(name) % COLORS.length]
-            return {
-              name,
-              values,
-              brokerId,
-              color: brokerId === null ? `var(${chart.isProblem ? '--bad' : token})` : brokerColor(brokerId),
-            }
+            const free = (chart.isProblem ? ['--bad'] : colorsFor(key, by)).find(
+              (token) => ![...colors.values()].includes(`var(${token})`),
+            )
+            const color =
+              colors.get(name) ??
+              (brokerId === null ? `var(${free ?? '--text-muted'})` : brokerColor(brokerId))
+            colors.set(name, color)
+            return { name, values, brokerId, color }
           }),
         )
       return {
@@ -70,4 +65,11 @@ export function useChartData(chart: Chart, { range, refreshedAtMs, compareMs }: 
     },
     { version: [range, refreshedAtMs, compareMs] },
   )
+}
+
+/** The colours for a line, best first. The name of a topic or group selects its colour, so it is usually the same in all charts. */
+function colorsFor(name: string, by: string | undefined): readonly string[] {
+  if (by !== 'item') return [...(by === 'node' ? [] : ['--accent']), '--text-muted', ...CATEGORIES.slice(3)]
+  const hash = name.split('').reduce((sum, char) => (sum * 31 + char.charCodeAt(0)) % 65_521, 0)
+  return [...CATEGORIES.slice(hash % CATEGORIES.length), ...CATEGORIES]
 }

@@ -18,7 +18,7 @@ export function WebhookDialog({
   const [problem, setProblem] = useState<string>()
   const action = useAction(onClose)
   const save = (url: string | null) =>
-    action.mutate(({ client, connectionId }) => client.alerts.setWebhook({ connectionId, url }))
+    action.mutate(({ client, connectionId }) => client.metrics.setWebhook({ connectionId, url }))
   const submit = () => {
     const { data, error } = WebAddress.safeParse(text.trim())
     setProblem(error?.issues[0]?.message)

@@ -1,5 +1,13 @@
 import { useDeferredValue, useMemo } from 'react'
-import { Area, AreaChart, CartesianGrid, ResponsiveContainer, XAxis, YAxis } from 'recharts'
+import {
+  Area,
+  AreaChart,
+  CartesianGrid,
+  type DotItemDotProps,
+  ResponsiveContainer,
+  XAxis,
+  YAxis,
+} from 'recharts'
 import { formatCompact } from '../../lib/format-number.ts'
 import type { TimeZone } from '../../lib/format-time.ts'
 import { maximumOf, PLOT_TOP, roundUp, TIME_AXIS_HEIGHT, timeTicks, VALUE_AXIS_WIDTH } from './axis.ts'
@@ -86,7 +94,7 @@ export function TimeSeriesPlot(props: TimeSeriesPlotProps) {
             strokeLinecap="round"
             fill={props.colors[index] ?? 'none'}
             fillOpacity={isFilled && !isDashed ? 0.09 : 0}
-            dot={false}
+            dot={row !== undefined && dotsOfSingleSamples(rows, index, props.colors[index])}
             activeDot={false}
             isAnimationActive={false}
           />
@@ -94,4 +102,13 @@ export function TimeSeriesPlot(props: TimeSeriesPlotProps) {
       </AreaChart>
     </ResponsiveContainer>
   )
+}
+
+/** A sample between two gaps has no line, so it gets a dot. */
+function dotsOfSingleSamples(rows: readonly PlotRow[], series: number, color: string | undefined) {
+  const hasValue = (index: number) => typeof rows[index]?.values[series] === 'number'
+  const isSingle = (index: number) => hasValue(index) && !hasValue(index - 1) && !hasValue(index + 1)
+  if (!rows.some((_, index) => isSingle(index))) return false
+  return ({ cx, cy, index }: DotItemDotProps) =>
+    isSingle(index) ? <circle key={index} cx={cx} cy={cy} r={2} fill={color} /> : null
 }
