@@ -55,7 +55,14 @@ export const SecurityProtocol = z.enum(['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'S
 export type SecurityProtocol = z.infer<typeof SecurityProtocol>
 
 /** How a client authenticates. `AWS_MSK_IAM` signs a token with the credentials of an AWS user. */
-export const SaslMechanism = z.enum(['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512', 'OAUTHBEARER', 'AWS_MSK_IAM'])
+export const SaslMechanism = z.enum([
+  'PLAIN',
+  'SCRAM-SHA-256',
+  'SCRAM-SHA-512',
+  'OAUTHBEARER',
+  'AWS_MSK_IAM',
+  'GSSAPI',
+])
 export type SaslMechanism = z.infer<typeof SaslMechanism>
 
 /** Maximum number of characters of certificates in PEM format. */
@@ -80,6 +87,8 @@ export const ConnectionSecurity = z.object({
   scope: z.string().max(1_000),
   /** The region for AWS_MSK_IAM, for example `eu-central-1`. */
   region: z.string().max(100),
+  /** For GSSAPI: the first part of the Kerberos principal of the brokers. Default: `kafka`. */
+  serviceName: z.string().max(100).optional(),
   /**
    * The trusted certificates: the path of a PEM, PKCS #12 or JKS file on the machine of the app, or text in PEM format.
    * Empty for public authorities.

@@ -29,11 +29,11 @@ export const joinGroupHandler = brokerHandler({
     })
     return convertToVersion(response, version)
   },
-  fail: (error, request, version) => convertToVersion(errorResponse(error, request.memberId), version),
+  fail: (error, _request, version) => convertToVersion(errorResponse(error), version),
 })
 
-function errorResponse(error: KafkaError, memberId: string): JoinGroupResponseInput {
-  return { errorCode: error.code, protocolName: null, leader: '', memberId, members: [] }
+function errorResponse(error: KafkaError): JoinGroupResponseInput {
+  return { errorCode: error.code, protocolName: null, leader: '', memberId: '', members: [] }
 }
 
 function convertToVersion(response: JoinGroupResponseInput, version: number): JoinGroupResponseInput {

@@ -7,7 +7,7 @@ import { createScramCredential, type ScramName, scramMechanism } from '../securi
 import { signAwsToken } from './aws-token.ts'
 import { type SaslLogin, startExchange } from './sasl-login.ts'
 
-const CONTEXT = { nowMs: Date.UTC(2026, 11, 24, 10) }
+const CONTEXT = { host: 'broker', nowMs: Date.UTC(2026, 11, 24, 10) }
 
 describe('SCRAM', () => {
   const credentials = { username: 'anna, b=c', password: 'pass word ü' }
@@ -104,7 +104,7 @@ describe('OAUTHBEARER', () => {
   it('requests a new token shortly before the token expires', async () => {
     reply = { status: 200, body: JSON.stringify({ access_token: 'abc', expires_in: 60 }) }
     await startExchange(login('s:2'), CONTEXT).next()
-    await startExchange(login('s:2'), { nowMs: CONTEXT.nowMs + 50_000 }).next()
+    await startExchange(login('s:2'), { ...CONTEXT, nowMs: CONTEXT.nowMs + 50_000 }).next()
     expect(requests).toHaveLength(2)
   })
 

@@ -1,11 +1,12 @@
 /**
- * The client side of SASL: PLAIN (RFC 4616), SCRAM (RFC 5802), OAUTHBEARER (RFC 7628), and AWS MSK IAM, which uses
+ * The client side of SASL: PLAIN (RFC 4616), SCRAM (RFC 5802), OAUTHBEARER (RFC 7628), Kerberos, and AWS MSK IAM, which uses
  * OAUTHBEARER with a signed token.
  */
 import { createHash, createHmac, pbkdf2, randomBytes, timingSafeEqual } from 'node:crypto'
 import { promisify } from 'node:util'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { type AwsCredentials, signAwsToken } from './aws-token.ts'
+import { kerberosExchange } from './kerberos.ts'
 import { type OauthClient, requestOauthToken } from './oauth-token.ts'
 
 /** The hash functions of the SCRAM mechanisms. */
@@ -26,6 +27,7 @@ export type SaslLogin =
       /** True if `username` is the id of a delegation token, and `password` its HMAC. Default: false. */
       readonly isToken?: boolean
     }
+  | { readonly mechanism: 'GSSAPI'; readonly serviceName: string }
   | { readonly mechanism: 'OAUTHBEARER'; readonly client: OauthClient }
   | { readonly mechanism: 'AWS_MSK_IAM'; readonly credentials: AwsCredentials }
 
@@ -41,13 +43,18 @@ export function mechanismName({ mechanism }: SaslLogin): string {
 }
 
 /** Starts an authentication. It throws KafkaError SASL_AUTHENTICATION_FAILED. */
-export function startExchange(login: SaslLogin, context: { readonly nowMs: number }): SaslExchange {
+export function startExchange(
+  login: SaslLogin,
+  context: { readonly nowMs: number; readonly host: string },
+): SaslExchange {
   switch (login.mechanism) {
     case 'PLAIN':
       return plain(login)
     case 'SCRAM-SHA-256':
     case 'SCRAM-SHA-512':
       return scram(login)
+    case 'GSSAPI':
+      return kerberosExchange({ ...login, host: context.host })
     case 'OAUTHBEARER':
       return oauthBearer(() => requestOauthToken(login.client, context))
     case 'AWS_MSK_IAM':

@@ -51,7 +51,12 @@ export function securedNetwork(
       const authenticated = new HandedOverConnection(connection)
       try {
         const timeoutMs = Math.max(1, options.timeoutMs)
-        authenticated.expiresAtMs = await authenticate(authenticated, { sasl, clock, timeoutMs })
+        authenticated.expiresAtMs = await authenticate(authenticated, {
+          sasl,
+          clock,
+          timeoutMs,
+          host: options.host,
+        })
       } catch (error) {
         authenticated.destroy()
         if (!(error instanceof KafkaError)) throw error
@@ -83,7 +88,12 @@ function rejection({ errorName, message }: KafkaError, sasl: SaslLogin): string 
  */
 async function authenticate(
   connection: NetworkConnection,
-  { sasl, clock, timeoutMs }: { readonly sasl: SaslLogin; readonly clock: Clock; readonly timeoutMs: number },
+  {
+    sasl,
+    clock,
+    timeoutMs,
+    host,
+  }: { readonly host: string; readonly sasl: SaslLogin; readonly clock: Clock; readonly timeoutMs: number },
 ): Promise<number | null> {
   const client = await ClientConnection.open(
     { clock, network: { connect: () => Promise.resolve(connection), listen: unusedListen } },
@@ -98,7 +108,7 @@ async function authenticate(
     const message = `The broker supports ${handshake.mechanisms.join(', ') || 'no mechanism'}`
     throw new KafkaError(errorNameOf(handshake.errorCode), message)
   }
-  const exchange = startExchange(sasl, { nowMs: clock.nowMs() })
+  const exchange = startExchange(sasl, { nowMs: clock.nowMs(), host })
   let lifetimeMs = 0
   let step = await exchange.next()
   while (step.done !== true) {

@@ -130,7 +130,12 @@ export const ROWS: readonly Row[] = [
   })),
   onGroup(12, 'READ', groupRequest),
   onGroup(13, 'READ', () => ({ groupId: GROUP, members: [{ memberId: 'm' }] })),
-  onGroup(14, 'READ', () => ({ ...groupRequest(), assignments: [] })),
+  onGroup(14, 'READ', () => ({
+    ...groupRequest(),
+    protocolType: 'consumer',
+    protocolName: 'range',
+    assignments: [],
+  })),
   onGroup(15, 'DESCRIBE', () => ({ groups: [GROUP] })),
   onTopic(19, 'CREATE', () => ({
     topics: [{ name: TOPIC, numPartitions: 1, replicationFactor: 1, assignments: [], configs: [] }],
@@ -201,7 +206,7 @@ export const ROWS: readonly Row[] = [
   }),
   onCluster(30, 'ALTER', {
     creations: [
-      { resourceType: 9, resourceName: '', principal: '', host: '', operation: 0, permissionType: 0 },
+      { resourceType: 2, resourceName: '', principal: 'User:x', host: '*', operation: 3, permissionType: 3 },
     ],
   }),
   onCluster(31, 'ALTER', {
@@ -241,7 +246,7 @@ export const ROWS: readonly Row[] = [
   ),
   onCluster(48, 'DESCRIBE_CONFIGS', { components: [], strict: false }),
   onCluster(49, 'ALTER_CONFIGS', { entries: [{ entity: [], ops: [] }], validateOnly: true }),
-  onCluster(50, 'DESCRIBE', { users: null }),
+  onCluster(50, 'DESCRIBE', { users: [] }),
   onCluster(51, 'ALTER', { deletions: [{ name: 'missing', mechanism: 1 }], upsertions: [] }),
   onCluster(55, 'DESCRIBE', { topics: [] }),
   onCluster(57, 'ALTER', { timeoutMs: 1_000, featureUpdates: [], validateOnly: true }),

@@ -57,7 +57,9 @@ export async function startApacheKafka(
     )
     const format = ['format', '--cluster-id', CLUSTER_ID, '--config', configPath]
     await run.commands.run(javaCommand('kafka.tools.StorageTool', format))
-    startedNodes.push(run.commands.start(javaCommand('kafka.Kafka', [configPath])))
+    // Java reads this file only if a listener uses Kerberos.
+    const env = { JAVA_TOOL_OPTIONS: `-Djava.security.krb5.conf=${path.join(run.folder, 'krb5.conf')}` }
+    startedNodes.push(run.commands.start({ ...javaCommand('kafka.Kafka', [configPath]), env }))
   }
   const bootstrap = nodes.map(({ port }) => `127.0.0.1:${port}`).join(',')
   await waitForBrokers({ ...run, bootstrap }, startedNodes)

@@ -3,6 +3,7 @@ import fs from 'node:fs'
 import path from 'node:path'
 import type { Page } from '@playwright/test'
 import { scaledMs } from '#broker/testing/time-limits'
+import { NO_CONNECTION_SECURITY } from '#contract/connections'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
@@ -11,6 +12,8 @@ import { saveScreenshot } from '../screens/screenshot.ts'
 import { goTo, goToAddress, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
+
+let bootstrapServers = ''
 
 const button = (page: Page, name: string) => page.getByRole('button', { name, exact: true })
 const field = (page: Page, name: string) =>
@@ -27,7 +30,8 @@ test('secures the local cluster, keeps its records, and masks them', { tag: '@el
 }) => {
   test.slow() // the cluster starts twice
   await waitForLocalCluster(page)
-  await withKafkaClient(await bootstrapOf(page), (client) =>
+  bootstrapServers = await bootstrapOf(page)
+  await withKafkaClient(bootstrapServers, (client) =>
     createTopic(client, {
       name: 'accounts',
       values: [Buffer.from('{"plan":"gold","iban":"DE0212","note":"to a@example.org"}')],
@@ -84,9 +88,10 @@ test('imports ACLs, and shows them in the matrix and on the page of a topic', as
   await goToAddress(page, '/c/local/topics/accounts?tab=access')
   await expect(page.getByRole('row', { name: /User:deploy/ })).toContainText('from 10.0.0.4')
   await saveScreenshot(page, 'security-access')
-  await goToAddress(page, '/c/local/groups/billing?tab=access')
+  await goToAddress(page, '/c/local/groups/click-analytics?tab=access')
   await expect(page.getByRole('row', { name: /User:deploy/ })).toContainText('Delete on all groups')
   await page.getByRole('tab', { name: 'Lag' }).click()
+  await expect(page.getByRole('grid')).toContainText('clicks') // the demo also runs on a secured cluster
   await saveScreenshot(page, 'security-group')
 })
 
@@ -123,25 +128,30 @@ test('stages a user', async ({ loupe: { page } }) => {
   await button(page, 'Done').click()
 })
 
-const CONNECTION_PASSWORD = 'password-of-the-connection'
-
 test('imports a connection, duplicates it and exports both', async ({ loupe: { page, dataDirectory } }) => {
   await goTo(page, 'Settings')
   await button(page, 'Import…').click()
   const connection = {
     name: 'Shop',
-    bootstrapServers: '127.0.0.1:1',
+    bootstrapServers,
+    security: {
+      ...NO_CONNECTION_SECURITY,
+      protocol: 'SASL_SSL',
+      mechanism: 'SCRAM-SHA-512',
+      username: 'billing',
+      trustStore: path.join(dataDirectory, 'cluster/security/ca.pem'),
+    },
     color: 1,
     environment: 'staging',
     guard: 'ask',
-    secrets: { password: CONNECTION_PASSWORD },
+    secrets: { password: USER_PASSWORD },
   }
   await page.locator('input[type=file]').setInputFiles({
     name: 'shop.json',
     mimeType: 'application/json',
     buffer: Buffer.from(JSON.stringify({ loupeConnections: [connection] })),
   })
-  await expect(page.getByRole('dialog')).toContainText('127.0.0.1:1')
+  await expect(page.getByRole('dialog')).toContainText(bootstrapServers)
   await confirm(page, 'Add 1 connection')
   await button(page, 'Duplicate Shop').click()
   await expect(field(page, 'Name')).toHaveValue('Shop (2)')
@@ -156,6 +166,32 @@ test('imports a connection, duplicates it and exports both', async ({ loupe: { p
   await page.keyboard.press('Escape')
 })
 
+test('shows what a restricted user may see, and names the missing operations', async ({
+  loupe: { page },
+}) => {
+  await page.getByRole('button', { name: /^Connection:/ }).click()
+  await page.getByRole('menuitem', { name: /^Shop (?!\(2)/ }).click()
+  await expect(page).toHaveURL(/\/c\/[\da-f-]{36}/)
+  const connection = /\/c\/[\da-f-]{36}/.exec(page.url())?.[0]
+  const pages = {
+    overview: 'clicks',
+    topics: 'customers',
+    brokers: '127.0.0.1',
+    groups: 'only the groups that your user may describe',
+    'topics/accounts': 'Read on the topic',
+    'topics/clicks?tab=configuration': 'DescribeConfigs on the topic',
+    'topics/orders': 'Describe on the topic',
+    'groups/click-analytics': 'Describe on the group',
+    'acls?view=quotas': 'DescribeConfigs on the cluster',
+  }
+  for (const [address, text] of Object.entries(pages)) {
+    await goToAddress(page, `${connection}/${address}`)
+    await expect(page.getByRole('main')).toContainText(text)
+    await saveScreenshot(page, `security-restricted-${address.replace(/\W/g, '-')}`)
+  }
+  await goTo(page, 'Settings')
+})
+
 test('keeps secrets out of the files and the page', async ({
   loupe: { page, dataDirectory, pageErrors },
 }) => {
@@ -164,7 +200,7 @@ test('keeps secrets out of the files and the page', async ({
     .filter((entry) => entry.isFile())
     .map((entry) => path.join(entry.parentPath, entry.name))
   const passwordFile = files.find((file) => path.basename(file) === 'passwords') ?? ''
-  const secrets = [USER_PASSWORD, CONNECTION_PASSWORD, ...fs.readFileSync(passwordFile, 'utf8').split('\n')]
+  const secrets = [USER_PASSWORD, ...fs.readFileSync(passwordFile, 'utf8').split('\n')]
   const hasSecret = (content: Buffer | string) => secrets.some((secret) => content.includes(secret))
   // The cluster creates these two files for its clients. Only the owner can read them.
   expect(

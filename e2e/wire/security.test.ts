@@ -222,7 +222,7 @@ describe('clients with wrong settings', () => {
 
   it('serves other clients while many connections are idle or unfinished', async () => {
     const [host, port] = (servers('SSL').split(',')[0] ?? '').split(':')
-    const idle = Array.from({ length: 500 }, () => net.connect(Number(port), host))
+    const idle = Array.from({ length: 2_000 }, () => net.connect(Number(port), host))
     for (const socket of idle) {
       socket.on('error', () => {})
       socket.write(Buffer.from('1603010200', 'hex'))
@@ -285,7 +285,11 @@ describe('TLS between brokers', () => {
           })
           socket.on('error', reject)
         })
-      await expect.poll(nameOfBroker, { timeout: scaledMs(30_000), interval: 500 }).toBe('next')
+      const endMs = Date.now() + scaledMs(30_000)
+      while ((await nameOfBroker()) !== 'next') {
+        expect(Date.now()).toBeLessThan(endMs)
+        await producer.send({ topic: 'replicated', acks: -1, messages: [{ value: 'x'.repeat(10_000) }] })
+      }
       await producer.send({ topic: 'replicated', acks: -1, messages: [{ value: 'two' }] })
       await producer.disconnect()
       await admin.disconnect()

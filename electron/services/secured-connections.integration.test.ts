@@ -8,6 +8,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
 import { systemRuntime } from '#broker'
+import { createAuthority, createCertificate } from '#broker/security/certificates'
 import { type RunningCluster, startCluster } from '#broker/start-cluster'
 import {
   type ConnectionSecrets,
@@ -213,9 +214,7 @@ it('sends the client certificate and the token to a schema registry', async () =
     { key: pem, cert: pem, ca: client.authority, requestCert: true },
     ({ headers }, response) => response.end(JSON.stringify([{ subject: headers.authorization, version: 1 }])),
   )
-  await once(server.listen(0, '127.0.0.1'), 'listening')
-  onTestFinished(() => void server.close())
-  const url = `https://127.0.0.1:${(server.address() as AddressInfo).port}` // the server uses TCP
+  const url = `https://${await listen(server)}`
   const read = (security: ConnectionSecurity, secrets: ConnectionSecrets) =>
     new RegistryClient(registryAddressOf(url, security, secrets)).versionsOf(1)
   expect(
@@ -263,14 +262,12 @@ function recordsOf(connectionId: ConnectionId, topic: string) {
 async function produce(id: ConnectionId, topic: string, value: string): Promise<void> {
   const kafka = connections.client(id)
   await kafka.admin.createTopics([{ name: topic, partitionCount: 1, replicationFactor: 1 }])
-  await kafka
-    .producer()
-    .send({
-      topic,
-      key: Buffer.from('hidden@shop'),
-      value: Buffer.from(value),
-      headers: [{ key: 'PIN', value: Buffer.from('hidden') }],
-    })
+  await kafka.producer().send({
+    topic,
+    key: Buffer.from('hidden@shop'),
+    value: Buffer.from(value),
+    headers: [{ key: 'PIN', value: Buffer.from('hidden') }],
+  })
 }
 
 it('masks keys, values, headers and bytes of records and exports', async () => {
@@ -331,3 +328,39 @@ it('reaches the brokers through an SSH server, and explains why it cannot', asyn
     })
   }
 })
+
+it.each([
+  ['an expired certificate', { nowMs: Date.UTC(2000, 0) }, /expired/],
+  ['a certificate for another host', { hosts: ['other.example'] }, /another host name.*other\.example/],
+  ['a self-signed certificate', null, /does not trust/],
+])('explains %s in the connection test', async (_, change, reason) => {
+  const issuer = {
+    certificate: client.authority,
+    key: fs.readFileSync(path.join(path.dirname(client.propertiesFile), 'ca.key'), 'utf8'),
+  }
+  const valid = { commonName: 'broker', hosts: ['127.0.0.1'], nowMs: Date.now() }
+  const { key, certificate } =
+    change === null
+      ? createAuthority('broker', valid.nowMs)
+      : createCertificate(issuer, { ...valid, ...change })
+  const input = {
+    bootstrapServers: await listen(https.createServer({ key, cert: certificate })),
+    schemaRegistry: null,
+    security: scram(),
+    secrets: { password: 'unused' },
+  }
+  const steps: TestStep[] = []
+  for await (const step of connections.service.test(input, context())) steps.push(step)
+  expect(steps.at(-1)).toMatchObject({
+    step: 'tls',
+    outcome: 'failed',
+    detail: expect.stringMatching(reason),
+  })
+})
+
+/** Returns the address. The server stops at the end of the test. */
+async function listen(server: https.Server): Promise<string> {
+  await once(server.listen(0, '127.0.0.1'), 'listening')
+  onTestFinished(() => void server.close())
+  return `127.0.0.1:${(server.address() as AddressInfo).port}` // the server uses TCP
+}

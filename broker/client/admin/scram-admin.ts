@@ -16,7 +16,8 @@ import type { ScramUser } from './admin.ts'
 export function listScramUsers(core: ClientCore, scope: CallScope): Promise<ScramUser[]> {
   return withRetries(core.runtime, scope, {
     attempt: async () => {
-      const response = await core.request(describeUserScramCredentials, () => ({ users: null }), {
+      // Null also means all users, but Apache Kafka 4.3 does not respond to it if the request is denied.
+      const response = await core.request(describeUserScramCredentials, () => ({ users: [] }), {
         broker: 'controller',
         scope,
       })

@@ -4,11 +4,13 @@
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { KafkaClient, runtimeWith, systemRuntime } from '#broker'
+import { describeError } from '#broker/base/logger'
 import { brokerTable } from '#broker/handlers/table'
 import { ClientConnection } from '#broker/net/client-connection'
 import { parseAddress } from '#broker/net/parse-address'
 import { aclOf, denialsIn, ROWS, type Row, TOPIC } from '#broker/testing/access-table'
 import { PATIENCE_MS } from '#broker/testing/time-limits'
+import { expectEqual } from '../checks.ts'
 
 export const USER = { username: 'billing', password: 'billing-secret' } as const
 
@@ -18,10 +20,14 @@ interface Listeners {
   readonly sasl: string
 }
 
-/** Fields that differ on purpose: Loupe words its own messages, and each cluster has its own ids and ports. */
-const OWN_VALUES = /(errorMessage|clusterId|brokers\.0\.port)$/
+/**
+ * Fields that may differ: Loupe has its own error messages, and each cluster has its own id and ports. For a failed
+ * partition of a Fetch, `abortedTransactions` is null in Loupe and empty in Kafka. Both mean that there are none.
+ */
+const OWN_VALUES = /(errorMessage|clusterId|brokers\.0\.port|abortedTransactions)$/
 
 const DELETE_TOPICS = 20
+const RESPONSE_TIMEOUT_MS = 15_000
 const POLL_INTERVAL_MS = 20
 
 /** Returns one line for each difference. */
@@ -51,10 +57,11 @@ async function responsesOf({ open, sasl }: Listeners, trusted: string): Promise<
     await admin.createTopics([{ name: TOPIC, partitionCount: 1, replicationFactor: 1 }])
     await admin.alterGroupOffsets('shop', [{ topic: TOPIC, partition: 0, offset: 0 }]) // waits for the coordinator
     const topicId = (await client.metadata({ fresh: true })).topics.get(TOPIC)?.topicId ?? ''
-    const connection = await ClientConnection.open(
-      runtimeWith({ sasl: { mechanism: 'SCRAM-SHA-512', ...USER }, tls: { trusted } }),
-      { ...parseAddress(sasl), clientId: 'interop', connectTimeoutMs: PATIENCE_MS },
-    )
+    const connect = () =>
+      ClientConnection.open(
+        runtimeWith({ sasl: { mechanism: 'SCRAM-SHA-512', ...USER }, tls: { trusted } }),
+        { ...parseAddress(sasl), clientId: 'interop', connectTimeoutMs: PATIENCE_MS },
+      )
     const fields = new Map<string, string>()
     for (const row of ROWS.toSorted(
       (a, b) => Number(a.key === DELETE_TOPICS) - Number(b.key === DELETE_TOPICS),
@@ -62,12 +69,17 @@ async function responsesOf({ open, sasl }: Listeners, trusted: string): Promise<
       const handler = brokerTable.get(row.key)
       const version = row.version ?? handler?.versions.max ?? -1
       const name = `${handler?.api.name} v${version}`
+      const connection = await connect()
       // Each row has the request of its API.
       const send = () =>
-        connection.send(handler?.api as never, row.request(topicId) as never, {
-          version,
-          timeoutMs: PATIENCE_MS,
-        })
+        connection
+          .send(handler?.api as never, row.request(topicId) as never, {
+            version,
+            timeoutMs: RESPONSE_TIMEOUT_MS,
+          })
+          .catch((error: unknown) => {
+            fields.set(`${name} failure`, describeError(error))
+          })
       await allow([])
       for (const [field, value] of fieldsOf(await send(), name))
         fields.set(field, value === topicId ? 'the topic id' : value)
@@ -75,8 +87,13 @@ async function responsesOf({ open, sasl }: Listeners, trusted: string): Promise<
         await allow(row.needs.slice(0, count))
         fields.set(`${name} with ${count} ACLs`, [...denialsIn(await send())].join() || 'allowed')
       }
+      connection.close()
     }
-    connection.close()
+    expectEqual(
+      'the list of users',
+      (await admin.listScramUsers()).some(({ name }) => name === USER.username),
+      true,
+    )
     return fields
   } finally {
     await client.close()

@@ -11,6 +11,7 @@ import { freePort, startApacheKafka } from '../apache-kafka.ts'
 import { CheckFailure, expectEqual } from '../checks.ts'
 import type { Program, Run } from '../program.ts'
 import { compareAccess, USER } from './compare-access.ts'
+import { startRealm } from './kerberos-realm.ts'
 
 const MODULES = 'org.apache.kafka.common.security'
 /** Clients of the listeners without TLS prepare both clusters. */
@@ -51,11 +52,13 @@ export const securedKafkaProgram: Program = {
 async function startSecuredKafka(run: Run, folder: string) {
   const sasl = `127.0.0.1:${await freePort()}`
   const ssl = `127.0.0.1:${await freePort()}`
+  const kerberos = await startRealm(run)
   const logins = {
-    PLAIN: `plain.PlainLoginModule required user_${USER.username}="${USER.password}"`,
-    'SCRAM-SHA-256': 'scram.ScramLoginModule required',
-    'SCRAM-SHA-512': 'scram.ScramLoginModule required',
-    OAUTHBEARER: 'oauthbearer.OAuthBearerLoginModule required unsecuredLoginStringClaim_sub="broker"',
+    ...(kerberos === null ? {} : { GSSAPI: kerberos }),
+    PLAIN: `${MODULES}.plain.PlainLoginModule required user_${USER.username}="${USER.password}"`,
+    'SCRAM-SHA-256': `${MODULES}.scram.ScramLoginModule required`,
+    'SCRAM-SHA-512': `${MODULES}.scram.ScramLoginModule required`,
+    OAUTHBEARER: `${MODULES}.oauthbearer.OAuthBearerLoginModule required unsecuredLoginStringClaim_sub="broker"`,
   }
   const open = await startApacheKafka({ ...run, brokers: 1 }, (config) => ({
     ...config,
@@ -67,22 +70,24 @@ async function startSecuredKafka(run: Run, folder: string) {
     ...Object.fromEntries(
       Object.entries(logins).map(([name, login]) => [
         `listener.name.sasl_ssl.${name.toLowerCase()}.sasl.jaas.config`,
-        `${MODULES}.${login};`,
+        `${login};`,
       ]),
     ),
+    'sasl.kerberos.service.name': 'kafka',
+    'sasl.kerberos.principal.to.local.rules': 'RULE:[1:$1]',
     'ssl.client.auth': 'required',
     'ssl.keystore.type': 'PEM',
     'ssl.keystore.location': path.join(folder, 'broker.pem'),
     'ssl.truststore.type': 'PEM',
     'ssl.truststore.location': path.join(folder, 'ca.pem'),
   }))
-  return { open, sasl, ssl }
+  return { open, sasl, ssl, hasKerberos: kerberos !== null }
 }
 
 /** Runs the connection test of the app for each type of connection. */
 async function testConnections(
   run: Run,
-  kafka: { readonly sasl: string; readonly ssl: string },
+  kafka: { readonly sasl: string; readonly ssl: string; readonly hasKerberos: boolean },
   folder: string,
 ): Promise<void> {
   const token = new UnsecuredJWT().setSubject(USER.username).setIssuedAt().setExpirationTime('1h').encode()
@@ -117,6 +122,7 @@ async function testConnections(
     { mechanism: 'SCRAM-SHA-512' },
     { mechanism: 'OAUTHBEARER', tokenUrl: `http://127.0.0.1:${port}` },
     { protocol: 'SSL', keyStore: path.join(folder, 'admin.pem') },
+    ...(kafka.hasKerberos ? [{ mechanism: 'GSSAPI' } as const] : []),
   ]
   try {
     for (const type of types)

@@ -52,6 +52,7 @@ function registryAuthorizationOf(
 function loginOf(security: ConnectionSecurity, secrets: ConnectionSecrets): SaslLogin {
   const { mechanism, username, tokenUrl, scope, region } = security
   const { password = '', sessionToken = '' } = secrets
+  if (mechanism === 'GSSAPI') return { mechanism, serviceName: security.serviceName || 'kafka' }
   if (username === '') throw missing(mechanism === 'OAUTHBEARER' ? 'client id' : 'user name', 'username')
   if (password === '') throw missing('password', 'password')
   switch (mechanism) {

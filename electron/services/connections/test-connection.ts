@@ -88,7 +88,7 @@ async function testTls(context: StepContext, server: string) {
 
 async function testSasl(context: StepContext, server: string, { mechanism, username }: ConnectionSecurity) {
   await openOnce(context, server)
-  return `${mechanism} as ${username}`
+  return mechanism === 'GSSAPI' ? 'GSSAPI with your Kerberos ticket' : `${mechanism} as ${username}`
 }
 
 async function* testCluster(context: TestContext, servers: readonly string[]): AsyncGenerator<TestStep> {

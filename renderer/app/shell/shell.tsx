@@ -33,6 +33,7 @@ import { DiagnosisDialog } from './diagnosis-dialog.tsx'
 import { DisconnectedStrip } from './disconnected-strip.tsx'
 import { InspectorPanel } from './inspector-panel.tsx'
 import { OutageBanner } from './outage-banner.tsx'
+import { RestrictedStrip } from './restricted-strip.tsx'
 import { ShortcutHelp } from './shortcut-help.tsx'
 import { SideNav } from './side-nav.tsx'
 import { StatusBar } from './status-bar.tsx'
@@ -151,6 +152,7 @@ function Frame() {
                   <OutageContext value={isOutage}>
                     <StaleContext value={isOutage}>
                       <ScrollMemoryContext value={scrollPositions}>
+                        <RestrictedStrip />
                         <Outlet />
                       </ScrollMemoryContext>
                     </StaleContext>

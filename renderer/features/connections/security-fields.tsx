@@ -17,7 +17,9 @@ const PROTOCOL_LABELS: Readonly<Record<SecurityProtocol, string>> = {
 }
 
 /** The labels of the user name and the password for each mechanism. */
-const LOGIN_LABELS: Readonly<Record<SaslMechanism, readonly [user: string, password: string]>> = {
+const LOGIN_LABELS: Readonly<
+  Record<Exclude<SaslMechanism, 'GSSAPI'>, readonly [user: string, password: string]>
+> = {
   PLAIN: ['User name', 'Password'],
   'SCRAM-SHA-256': ['User name', 'Password'],
   'SCRAM-SHA-512': ['User name', 'Password'],
@@ -60,7 +62,6 @@ type FieldGroupProps = SecurityFieldsProps & {
 function LoginFields(props: FieldGroupProps) {
   const { draft, problems, change } = props
   const { mechanism, username, tokenUrl, scope, region } = draft.security
-  const [userLabel, passwordLabel] = LOGIN_LABELS[mechanism]
   return (
     <>
       <SelectField<SaslMechanism>
@@ -94,16 +95,27 @@ function LoginFields(props: FieldGroupProps) {
           <SecretField {...props} name="sessionToken" label="Session token (if temporary)" />
         </div>
       )}
-      <div className="form-columns">
+      {mechanism === 'GSSAPI' ? (
         <TextField
-          label={userLabel}
-          value={username}
-          onChange={(value) => change({ username: value })}
-          error={problems.username}
+          label="Kerberos service name"
+          help="Loupe uses your current ticket. Get one with kinit."
+          placeholder="kafka"
+          value={draft.security.serviceName ?? ''}
+          onChange={(value) => change({ serviceName: value.trim() })}
           isData
         />
-        <SecretField {...props} name="password" label={passwordLabel} />
-      </div>
+      ) : (
+        <div className="form-columns">
+          <TextField
+            label={LOGIN_LABELS[mechanism][0]}
+            value={username}
+            onChange={(value) => change({ username: value })}
+            error={problems.username}
+            isData
+          />
+          <SecretField {...props} name="password" label={LOGIN_LABELS[mechanism][1]} />
+        </div>
+      )}
     </>
   )
 }

@@ -141,9 +141,9 @@ sasl.jaas.config=software.amazon.msk.auth.iam.IAMLoginModule required;`)
   })
 
   it.each([
-    ['sasl.mechanism=GSSAPI', 'Loupe does not support GSSAPI'],
+    ['sasl.mechanism=NTLM', 'Loupe does not support NTLM'],
     ['security.protocol=TLS', 'TLS is not a security protocol'],
-    ['sasl.kerberos.service.name=kafka', 'Loupe does not support this setting'],
+    ['sasl.kerberos.keytab=/a.keytab', 'Loupe does not support this setting'],
     ['ssl.key.location=/a.pem', 'save the key and the certificate in one file, and use it as the key store'],
   ])('gives the reason why it does not use %s', (line, reason) => {
     expect(readSettings(`bootstrap.servers=a:1\n${line}`)?.unused).toMatchObject([{ reason }])

@@ -105,6 +105,7 @@ const LOGIN_MODULES: readonly (readonly [RegExp, SaslMechanism | null])[] = [
   [/ScramLoginModule/, null],
   [/PlainLoginModule/, 'PLAIN'],
   [/OAuthBearerLoginModule/, 'OAUTHBEARER'],
+  [/Krb5LoginModule/, 'GSSAPI'],
   [/IAMLoginModule/, 'AWS_MSK_IAM'],
 ]
 
@@ -120,7 +121,9 @@ const jaas: Reader = (value, { security, secrets }) => {
   if (username !== undefined) security.username = username
   if (password !== undefined) secrets.password = password
   if (scope !== undefined) security.scope = scope
-  return undefined
+  return option('keyTab') === undefined
+    ? undefined
+    : 'Loupe does not read keytabs. Get a ticket with kinit -kt'
 }
 
 const userInfo: Reader = (value, { security, secrets }) => {
@@ -153,6 +156,10 @@ const READERS: Readonly<Record<string, Reader>> = {
   'sasl.oauthbearer.client.secret': secret('password'),
   'sasl.oauthbearer.client.credentials.client.secret': secret('password'),
   'sasl.oauthbearer.scope': setting('scope'),
+  'sasl.kerberos.service.name': (value, { security }) => {
+    security.serviceName = value
+    return undefined
+  },
   'aws.region': setting('region'),
   'ssl.truststore.location': setting('trustStore'),
   'ssl.trust.store.location': setting('trustStore'),

@@ -1,0 +1,68 @@
+/**
+ * The client side of SASL/GSSAPI (RFC 4752) with the Kerberos ticket of the user. It needs the native package
+ * `kerberos`. Loupe does not depend on this package, because its installation needs a download or a compiler.
+ */
+import { createRequire } from 'node:module'
+import { describeError } from '../base/logger.ts'
+import { KafkaError } from '../wire/kafka-error.ts'
+
+/** The used part of the package. Tokens are in base64. */
+interface KerberosPackage {
+  readonly GSS_MECH_OID_KRB5: number
+  initializeClient(
+    service: string,
+    options: { readonly mechOID: number },
+  ): Promise<{
+    readonly contextComplete: boolean
+    step(token: string): Promise<string | null>
+    unwrap(token: string): Promise<string>
+    wrap(message: string, options: object): Promise<string>
+  }>
+}
+
+/** Kerberos needs two steps. */
+const MAX_STEPS = 5
+
+/** The last message selects no security layer, because Kafka encrypts only with TLS. */
+const NO_SECURITY_LAYER = Buffer.from([1, 0, 0, 0])
+
+/** Returns null if the package is not installed or cannot be loaded. */
+export function loadKerberos(): KerberosPackage | null {
+  try {
+    return createRequire(import.meta.url)('kerberos')
+  } catch {
+    return null // the caller explains how to install it
+  }
+}
+
+/** Authenticates with the principal `serviceName/host`. @throws KafkaError SASL_AUTHENTICATION_FAILED. */
+export async function* kerberosExchange({
+  serviceName,
+  host,
+}: {
+  readonly serviceName: string
+  readonly host: string
+}): AsyncGenerator<Buffer, void, Buffer> {
+  const kerberos = loadKerberos()
+  if (kerberos === null)
+    throw new KafkaError(
+      'SASL_AUTHENTICATION_FAILED',
+      'Kerberos needs a native package. Run “npm install --no-save kerberos” in the folder of Loupe, and start Loupe again',
+    )
+  try {
+    const service = [serviceName, host].join(process.platform === 'win32' ? '/' : '@')
+    const client = await kerberos.initializeClient(service, { mechOID: kerberos.GSS_MECH_OID_KRB5 })
+    let token = ''
+    for (let step = 0; step < MAX_STEPS && !client.contextComplete; step += 1) {
+      token = (yield Buffer.from((await client.step(token)) ?? '', 'base64')).toString('base64')
+    }
+    await client.unwrap(token)
+    yield Buffer.from(await client.wrap(NO_SECURITY_LAYER.toString('base64'), {}), 'base64')
+  } catch (error) {
+    throw new KafkaError(
+      'SASL_AUTHENTICATION_FAILED',
+      `${describeError(error)}. Get a ticket with kinit, and check that the principal ${serviceName}/${host} exists`,
+      { cause: error },
+    )
+  }
+}

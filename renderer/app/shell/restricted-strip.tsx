@@ -1,0 +1,31 @@
+import { useQuery } from '@tanstack/react-query'
+import { useClient } from '../../bridge/client-context.tsx'
+import { aclQueries } from '../../domain/acl-queries.ts'
+import { useConnections } from '../../domain/connection-context.tsx'
+import { useCurrentPage } from '../../navigation/navigation.tsx'
+import { pageRoutes } from '../../navigation/routes.ts'
+
+const SIZES = 'Sizes need the operation Describe on the cluster.'
+const NOTICES: Readonly<Record<string, string>> = {
+  [pageRoutes.overview.path]: `You see only the topics and groups that your user may describe. ${SIZES}`,
+  [pageRoutes.topics.path]: `You see only the topics that your user may describe. ${SIZES}`,
+  [pageRoutes.groups.path]:
+    'You see only the groups that your user may describe. Listing all groups needs the operation Describe on the cluster.',
+  [pageRoutes.brokers.path]: SIZES,
+}
+
+const CHECK_INTERVAL_MS = 5 * 60_000
+
+/** Explains incomplete lists, because brokers filter them without an error. Listing ACLs needs the same permission. */
+export function RestrictedStrip() {
+  const { current, currentId } = useConnections()
+  const notice = NOTICES[useCurrentPage().pathPattern]
+  const isSecured = current !== undefined && current.security.protocol !== 'PLAINTEXT'
+  const { data } = useQuery({
+    ...aclQueries.list(useClient(), currentId),
+    enabled: isSecured && notice !== undefined,
+    refetchInterval: false,
+    staleTime: CHECK_INTERVAL_MS,
+  })
+  return notice !== undefined && data?.state === 'denied' && <p className="notice-strip">{notice}</p>
+}
