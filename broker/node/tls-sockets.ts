@@ -87,9 +87,14 @@ export function tlsClientOptions(
 }
 
 /** Describes why an outgoing TLS connection failed, and what to change. Null for other errors. */
-export function tlsFailureOf({ code = '', message }: NodeJS.ErrnoException): string | null {
+export function tlsFailureOf({
+  code = '',
+  message,
+  cert,
+}: NodeJS.ErrnoException & { readonly cert?: tls.PeerCertificate }): string | null {
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') {
-    return `has a certificate for another host name: ${message.replace(/^.*altnames?: /i, '')}`
+    const names = cert?.subjectaltname ?? message.replace(/^.*altnames?: /i, '')
+    return `has a certificate for another host name (${names}): connect with this name, or turn off the check of the host name`
   }
   const isClosedEarly = code === 'ECONNRESET' && message.includes('before secure TLS connection')
   return CLIENT_PHRASES.find(([pattern]) => pattern.test(isClosedEarly ? 'CLOSED' : code))?.[1] ?? null
@@ -101,7 +106,11 @@ const CLIENT_PHRASES: readonly (readonly [RegExp, string])[] = [
     /SELF_SIGNED|UNABLE_TO_GET_ISSUER|UNABLE_TO_VERIFY/,
     'has a certificate that this client does not trust: add the certificate of its authority (ssl.truststore.location)',
   ],
-  [/CERT_HAS_EXPIRED/, 'has an expired certificate'],
+  [/CERT_HAS_EXPIRED/, 'has an expired certificate: renew it on the broker (ssl.keystore.location)'],
+  [
+    /INVALID_PURPOSE/,
+    'has a certificate that is not for servers: replace it on the broker (ssl.keystore.location)',
+  ],
   [/CERT_NOT_YET_VALID/, 'has a certificate that is not valid yet: check the clock of this machine'],
   [
     /CERTIFICATE_REQUIRED|HANDSHAKE_FAILURE|BAD_CERTIFICATE|UNKNOWN_CA|CERTIFICATE_UNKNOWN/,

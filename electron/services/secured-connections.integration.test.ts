@@ -332,7 +332,7 @@ it('reaches the brokers through an SSH server, and explains why it cannot', asyn
 it.each([
   ['an expired certificate', { nowMs: Date.UTC(2000, 0) }, /expired/],
   ['a certificate for another host', { hosts: ['other.example'] }, /another host name.*other\.example/],
-  ['a self-signed certificate', null, /does not trust/],
+  ['a self-signed certificate of an authority', null, /not for servers/],
 ])('explains %s in the connection test', async (_, change, reason) => {
   const issuer = {
     certificate: client.authority,
