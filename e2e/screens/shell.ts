@@ -22,7 +22,9 @@ export async function waitForLocalCluster(page: Page): Promise<void> {
   await page.waitForTimeout(300) // the first-run page may still be opening
   if (await open.isVisible()) await open.click()
   await goTo(page, 'Local cluster')
-  await expect(page.getByText('127.0.0.1:').first()).toBeVisible({ timeout: scaledMs(30_000) })
+  // The controller has its address before the brokers, but clients cannot use it.
+  const brokers = page.getByRole('row', { name: /^Broker \d/ })
+  await expect(brokers.getByText('127.0.0.1:').first()).toBeVisible({ timeout: scaledMs(30_000) })
 }
 
 export async function goTo(page: Page, name: (typeof NAVIGATION)[number]): Promise<void> {
