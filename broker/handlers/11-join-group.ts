@@ -29,11 +29,12 @@ export const joinGroupHandler = brokerHandler({
     })
     return convertToVersion(response, version)
   },
-  fail: (error, _request, version) => convertToVersion(errorResponse(error), version),
+  fail: (error, request, version) => convertToVersion(errorResponse(error, request.memberId), version),
 })
 
-function errorResponse(error: KafkaError): JoinGroupResponseInput {
-  return { errorCode: error.code, protocolName: null, leader: '', memberId: '', members: [] }
+function errorResponse(error: KafkaError, requestedId: string): JoinGroupResponseInput {
+  const memberId = error.errorName === 'GROUP_AUTHORIZATION_FAILED' ? '' : requestedId // as in Kafka
+  return { errorCode: error.code, protocolName: null, leader: '', memberId, members: [] }
 }
 
 function convertToVersion(response: JoinGroupResponseInput, version: number): JoinGroupResponseInput {
