@@ -349,7 +349,7 @@ it.each([
     security: scram(),
     secrets: { password: 'unused' },
   }
-  const steps: TestStep[] = []
+  const steps: unknown[] = []
   for await (const step of connections.service.test(input, context())) steps.push(step)
   expect(steps.at(-1)).toMatchObject({
     step: 'tls',
