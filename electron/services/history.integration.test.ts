@@ -58,11 +58,21 @@ describe('the sampler', () => {
       await producer.send({ topic: 'orders', partition: 0, key: null, value: Buffer.from('x') })
     clock.advance(SAMPLE_INTERVAL_MS)
     await expect.poll(sampleCount).toBe(2)
-    sampler.dispose()
     const [billing] = await service.groups({ connectionId }, context())
     expect(billing).toMatchObject({ groupId: 'billing', lagRecords: 30, memberCount: 0, writtenPerSecond: 3 })
     const range = { fromMs: clock.nowMs() - 60_000, toMs: clock.nowMs() + 1_000, pointCount: 2 }
     const [orders] = await service.topics({ connectionId, topics: ['orders'], ...range }, context())
     expect(Math.max(...(orders ?? []).map(Number))).toBeGreaterThan(0)
+    // A sample of 5 s does not cause a pause of 100 s.
+    clock.advance(1.5 * SAMPLE_INTERVAL_MS)
+    await expect.poll(sampleCount).toBe(3)
+    const slowSampleMs = clock.nowMs()
+    const countAfterInterval = () => {
+      clock.advance(SAMPLE_INTERVAL_MS)
+      return sampleCount()
+    }
+    await expect.poll(countAfterInterval, { interval: 1_000 }).toBeGreaterThan(3)
+    expect(clock.nowMs() - slowSampleMs).toBeLessThan(95_000)
+    sampler.dispose()
   })
 })

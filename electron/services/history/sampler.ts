@@ -39,6 +39,7 @@ export interface SamplerOptions {
 
 interface SampledCluster {
   last: Sweep | null
+  lastDurationMs: number
   nextSampleMs: number
   isBusy: boolean
 }
@@ -71,7 +72,12 @@ export class Sampler {
   #sampleAll(): void {
     const { clock, connectedIds } = this.#options
     for (const id of connectedIds()) {
-      const cluster = this.#clusters.get(id) ?? { last: null, nextSampleMs: 0, isBusy: false }
+      const cluster = this.#clusters.get(id) ?? {
+        last: null,
+        lastDurationMs: 0,
+        nextSampleMs: 0,
+        isBusy: false,
+      }
       this.#clusters.set(id, cluster)
       if (cluster.isBusy || clock.monotonicMs() < cluster.nextSampleMs) continue
       cluster.isBusy = true
@@ -89,9 +95,10 @@ export class Sampler {
     try {
       const current = await readSweep(client(id), { nowMs: () => clock.nowMs(), signal: this.#abort.signal })
       cluster.last = current
-      // Rates need two samples, so the second sample follows soon.
-      const pauseMs = previous === null ? 0 : (clock.monotonicMs() - startedAtMs) / MAX_BUSY_PART
-      cluster.nextSampleMs = startedAtMs + pauseMs
+      // Only two slow samples in a row cause a pause. One sample is often slow during a failure, when the history matters most.
+      const durationMs = clock.monotonicMs() - startedAtMs
+      cluster.nextSampleMs = startedAtMs + Math.min(durationMs, cluster.lastDurationMs) / MAX_BUSY_PART
+      cluster.lastDurationMs = durationMs
       await this.#store(id, previous, current)
     } catch (error) {
       if (!this.#abort.signal.aborted)
