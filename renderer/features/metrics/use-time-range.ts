@@ -39,8 +39,8 @@ export function useTimeRange(sampledAtMs: number | null) {
   const [openedAtMs] = useState(nowMs)
   const { spanMs, fixed } = choice
   const latestMs = sampledAtMs ?? openedAtMs
-  // Queries for several days are slower, so they run only once per minute.
-  const refreshedAtMs = spanMs > DAY ? Math.ceil(latestMs / MINUTE) * MINUTE : latestMs
+  // Queries for a day or more are slower, so they run only once per minute.
+  const refreshedAtMs = spanMs >= DAY ? Math.ceil(latestMs / MINUTE) * MINUTE : latestMs
   const range = useMemo(
     () => fixed ?? { fromMs: refreshedAtMs - spanMs, toMs: refreshedAtMs },
     [fixed, refreshedAtMs, spanMs],
