@@ -40,6 +40,7 @@ export const apacheKafkaProgram: Program = {
 export async function startApacheKafka(
   run: Run,
   configure: (config: ServerConfig) => ServerConfig = (config) => config,
+  firstNodeEnv: Readonly<Record<string, string>> = {},
 ): Promise<string> {
   const controllerPort = await freePort()
   const nodes = await Promise.all(
@@ -58,7 +59,10 @@ export async function startApacheKafka(
     const format = ['format', '--cluster-id', CLUSTER_ID, '--config', configPath]
     await run.commands.run(javaCommand('kafka.tools.StorageTool', format))
     // Java reads this file only if a listener uses Kerberos.
-    const env = { JAVA_TOOL_OPTIONS: `-Djava.security.krb5.conf=${path.join(run.folder, 'krb5.conf')}` }
+    const env = {
+      JAVA_TOOL_OPTIONS: `-Djava.security.krb5.conf=${path.join(run.folder, 'krb5.conf')}`,
+      ...(node.id === 1 ? firstNodeEnv : {}),
+    }
     startedNodes.push(run.commands.start({ ...javaCommand('kafka.Kafka', [configPath]), env }))
   }
   const bootstrap = nodes.map(({ port }) => `127.0.0.1:${port}`).join(',')

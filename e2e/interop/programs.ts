@@ -1,10 +1,12 @@
 /** All programs that `npm run interop` runs, in the order of the result table. */
+
 import { apacheKafkaProgram } from './apache-kafka.ts'
 import type { Command } from './commands.ts'
 import { javaPrograms } from './java-programs.ts'
 import { clusterTools } from './kafka-tools/cluster.ts'
 import { recordTools } from './kafka-tools/records.ts'
 import { topicTools } from './kafka-tools/topics.ts'
+import { metricsPrograms } from './metrics.ts'
 import { offsetResetProgram } from './offset-resets.ts'
 import type { Program, Run } from './program.ts'
 import { securedKafkaProgram } from './security/secured-kafka.ts'
@@ -119,6 +121,7 @@ export const programs: readonly Program[] = [
   ...clusterTools,
   ...javaPrograms,
   apacheKafkaProgram,
+  ...metricsPrograms,
   offsetResetProgram,
   securedKafkaProgram,
   securityToolsProgram,

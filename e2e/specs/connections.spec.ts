@@ -1,9 +1,10 @@
 /** Several connections at the same time, the command palette, and the protection of a production cluster. */
+
 import fs from 'node:fs'
 import path from 'node:path'
-import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
+import { addConnection } from '../screens/connections.ts'
 import { callHost } from '../screens/host.ts'
 import { bootstrapOf, nodeRow } from '../screens/local-cluster.ts'
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
@@ -111,19 +112,4 @@ function savedAddress(dataDirectory: string): string {
     .map((file): unknown => JSON.parse(fs.readFileSync(path.join(folder, file), 'utf8')))
     .find((entry) => Reflect.get(Object(entry), 'name') === 'address.last')
   return JSON.parse(String(Reflect.get(Object(saved), 'value') ?? '""'))
-}
-
-async function addConnection(
-  page: Page,
-  connection: { readonly name: string; readonly bootstrap: string; readonly environment: string },
-): Promise<void> {
-  await page.getByRole('button', { name: /^Connection:/ }).click()
-  await page.getByRole('menuitem', { name: 'Add connection' }).click()
-  const dialog = page.getByRole('dialog', { name: 'Add connection' })
-  await dialog.getByRole('textbox', { name: 'Bootstrap servers' }).fill(connection.bootstrap)
-  await dialog.getByRole('textbox', { name: 'Name', exact: true }).fill(connection.name)
-  await dialog.getByRole('combobox', { name: 'Environment' }).click()
-  await page.getByRole('option', { name: connection.environment }).click()
-  await dialog.getByRole('button', { name: 'Save and open' }).click()
-  await expect(page.getByRole('button', { name: `Connection: ${connection.name}` })).toBeVisible()
 }

@@ -1,10 +1,13 @@
 /** The Metrics page with the local cluster. */
+
 import fs from 'node:fs'
 import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
+import { addConnection } from '../screens/connections.ts'
+import { bootstrapOf } from '../screens/local-cluster.ts'
 import { saveScreenshot } from '../screens/screenshot.ts'
-import { waitForLocalCluster } from '../screens/shell.ts'
+import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
 /** A rate needs two samples, which are 10 seconds apart. */
 const SAMPLES = { timeout: 60_000 }
@@ -87,4 +90,33 @@ test('exports a chart, the rules and a Grafana dashboard', async ({ loupe: { pag
     'panels.1.targets.0.expr',
     'sum(kafka_server_replicamanager_underreplicatedpartitions)',
   )
+})
+
+test('charts a remote cluster without setup, and adds a metrics address', async ({ loupe: { page } }) => {
+  await openMetrics(page)
+  await choose(page, 'More actions', 'Metrics addresses…')
+  const dialog = page.getByRole('dialog')
+  const jolokia = await dialog
+    .getByText(/^http:/)
+    .first()
+    .innerText()
+  await page.keyboard.press('Escape')
+  await goTo(page, 'Local cluster')
+  await addConnection(page, { name: 'Remote', bootstrap: await bootstrapOf(page), environment: 'Staging' })
+  await page.getByRole('link', { name: 'Metrics', exact: true }).first().click()
+  await expect(page.locator('.metric-now > b').first()).toHaveText('0', SAMPLES)
+  await saveScreenshot(page, 'metrics-remote')
+  await page.getByRole('button', { name: 'Add a metrics address' }).first().click()
+  const add = async (path: string) => {
+    await dialog.getByRole('textbox', { name: 'Address' }).fill(jolokia.replace('/jolokia', path))
+    await dialog.getByRole('button', { name: 'Test and add' }).click()
+  }
+  await add('/wrong')
+  await expect(dialog).toContainText('HTTP status 404')
+  await add('/metrics')
+  await expect(dialog.getByRole('button', { name: 'Remove the address of Broker 1' })).toBeVisible()
+  await saveScreenshot(page, 'metrics-addresses')
+  await page.keyboard.press('Escape')
+  await show(page, 'All MBeans')
+  await expect(page.getByRole('treeitem', { name: 'jvm_memory_used_bytes' })).toBeVisible()
 })

@@ -1,0 +1,118 @@
+/** Compares the MBeans with those of Apache Kafka, and lets Prometheus scrape the cluster. */
+import { spawnSync } from 'node:child_process'
+import fs from 'node:fs'
+import path from 'node:path'
+import { setTimeout as pause } from 'node:timers/promises'
+import { z } from 'zod'
+import { formatObjectName, parseObjectName } from '#broker/metrics/object-name'
+import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { defaultRules } from '../../electron/services/metrics/metrics-settings.ts'
+import { prometheusRules, promqlOf } from '../../electron/services/metrics/promql.ts'
+import { sourcesOf } from '../../electron/services/metrics/scrape.ts'
+import { freePort, startApacheKafka } from './apache-kafka.ts'
+import { expectEqual } from './checks.ts'
+import type { Program, Run } from './program.ts'
+import { javaCommand } from './toolchains.ts'
+
+/** The values of these properties depend on the node and on the load. */
+const VARIABLE_KEYS = new Set(['id', 'topic', 'partition', 'version', 'error', 'logDirectory', 'clientId'])
+
+const MBeans = z.object({ value: z.record(z.string(), z.record(z.string(), z.unknown())) })
+const QueryResult = z.object({ data: z.object({ result: z.array(z.unknown()) }) })
+
+export const metricsPrograms: readonly Program[] = [
+  {
+    name: 'MBeans of Apache Kafka',
+    toolchain: 'java',
+    package: 'kafka',
+    limitMs: 420_000,
+    checks:
+      'each MBean and attribute of Loupe exists in Apache Kafka; the telemetry of the Java producer appears',
+    run: compareMBeans,
+  },
+  {
+    name: 'Java client with Prometheus',
+    toolchain: 'java',
+    package: 'kafka',
+    limitMs: 240_000,
+    checks:
+      'scrapes all nodes after a load of the Java client, loads the exported rules, and has results for the exported queries',
+    missingReason: () =>
+      spawnSync('prometheus', ['--version']).status === 0 ? null : 'prometheus is not installed',
+    run: queryPrometheus,
+  },
+]
+
+/** Returns the metrics addresses. */
+async function loadLoupe({ cluster, bootstrap, commands }: Run): Promise<readonly string[]> {
+  const urls = cluster.supervisor.nodes.map(({ metricsUrl }) => metricsUrl)
+  await commands.run(javaCommand('MetricsLoad', [bootstrap, urls.join()]))
+  return urls
+}
+
+async function compareMBeans(run: Run): Promise<void> {
+  const own = new Set<string>()
+  for (const url of await loadLoupe(run)) {
+    const { value } = MBeans.parse(await (await fetch(`${url}/jolokia/read/kafka.*:*`)).json())
+    for (const [name, attributes] of Object.entries(value))
+      for (const key of keysOf([name, ...Object.keys(attributes)])) own.add(key)
+  }
+  const port = await freePort()
+  const jmx = [`port=${port}`, 'host=127.0.0.1', 'authenticate=false', 'ssl=false'].map(
+    (option) => `-Dcom.sun.management.jmxremote.${option}`,
+  )
+  const bootstrap = await startApacheKafka(run, undefined, {
+    JAVA_TOOL_OPTIONS: `${jmx.join(' ')} -Djava.rmi.server.hostname=127.0.0.1`,
+  })
+  const output = await run.commands.run(javaCommand('MetricsLoad', [bootstrap, String(port)]))
+  const kafka = new Set(output.split('\n').flatMap((line) => keysOf(line.split('\t'))))
+  const unknown = [...own].filter((key) => !kafka.has(key))
+  run.commands.log(
+    `\n${own.size} attributes compared\n${unknown.map((key) => `only in Loupe: ${key}\n`).join('')}`,
+  )
+  expectEqual('attributes that Apache Kafka does not have', unknown, [])
+}
+
+function keysOf([text = '', ...attributes]: readonly string[]): string[] {
+  const name = parseObjectName(text)
+  if (name === null) return []
+  // Kafka creates the meters of an API with its first request.
+  const isVariable = (key: string) => VARIABLE_KEYS.has(key) || (key === 'request' && text.includes('PerSec'))
+  const properties = Object.fromEntries(
+    Object.entries(name.properties).map(([key, value]) => [key, isVariable(key) ? '' : value]),
+  )
+  return attributes.map((attribute) => `${formatObjectName({ ...name, properties })} ${attribute}`)
+}
+
+async function queryPrometheus(run: Run): Promise<void> {
+  const targets = (await loadLoupe(run)).map((url) => new URL(url).host)
+  const config = {
+    global: { scrape_interval: '3s' },
+    rule_files: ['rules.yml'],
+    scrape_configs: [{ job_name: 'kafka', static_configs: [{ targets }] }],
+  }
+  fs.writeFileSync(path.join(run.folder, 'rules.yml'), prometheusRules(defaultRules(LOCAL_CONNECTION_ID)))
+  fs.writeFileSync(path.join(run.folder, 'prometheus.yml'), JSON.stringify(config))
+  const address = `127.0.0.1:${await freePort()}`
+  run.commands.start({
+    file: 'prometheus',
+    folder: run.folder,
+    args: ['--config.file=prometheus.yml', '--storage.tsdb.path=samples', `--web.listen-address=${address}`],
+  })
+  const open = new Set([
+    `sum(up) == ${targets.length}`,
+    // 3,000 records, and a transaction marker in each partition.
+    'sum(kafka_server_brokertopicmetrics_messagesin_total{topic="load"}) == 3003',
+    ...[...sourcesOf([]).keys()].map((metric) => promqlOf({ metric, by: 'each' }) ?? metric),
+  ])
+  for (let attempt = 0; attempt < 20 && open.size > 0; attempt += 1) {
+    await pause(3_000)
+    for (const query of open) {
+      const body = await fetch(`http://${address}/api/v1/query?query=${encodeURIComponent(query)}`)
+        .then((response) => response.json())
+        .catch(() => null) // Prometheus may still start
+      if (QueryResult.safeParse(body).data?.data.result.length) open.delete(query)
+    }
+  }
+  expectEqual('queries without a result', [...open], [])
+}
