@@ -11,6 +11,7 @@ export interface Metric {
     | 'calls/s'
     | 'items/s'
     | '×'
+    | '%'
     | 'frames/s'
   readonly value: number
   /** The limit for `value`: the highest allowed duration, or the lowest allowed rate. */

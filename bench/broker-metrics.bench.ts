@@ -1,0 +1,148 @@
+/** Measures the CPU time that a broker spends on metrics, and compares its percentiles with those of a client. */
+
+import { spawnSync } from 'node:child_process'
+import fs from 'node:fs'
+import { type Profiler, Session } from 'node:inspector'
+import os from 'node:os'
+import path from 'node:path'
+import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
+import { ManualClock } from '#broker/base/clock'
+import { silentLogger } from '#broker/base/logger'
+import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { createFileCipher } from '../electron/platform/headless/file-cipher.ts'
+import { Collector } from '../electron/services/metrics/collector.ts'
+import { METRICS_SCHEMA, MetricStore } from '../electron/services/metrics/metric-store.ts'
+import { Database } from '../electron/store/database.ts'
+import { runProcess, writeRecordFile } from './kcat-load.ts'
+import type { Metric } from './metric.ts'
+
+const METRICS_CODE = /broker\/metrics\/|request-timing|replica-metrics|mbeans/
+const SAMPLE_COUNT = 36
+const LOADS = [
+  { name: 'one record per request', count: 40_000, settings: ['-X', 'batch.num.messages=1'] },
+  { name: 'default batches', count: 500_000, settings: [] },
+]
+
+export async function run(): Promise<readonly Metric[] | null> {
+  if (spawnSync('kcat', ['-V']).status !== 0) return null
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
+  const cluster = await startCluster({ brokers: 1, combined: true })
+  try {
+    const metrics = [...(await comparePercentiles(cluster)), await measureSampling(cluster, folder)]
+    for (const { name, count, settings } of LOADS) {
+      const { file } = writeRecordFile(folder, 1_000, count)
+      const load = () => runProcess('kcat', ['-P', '-b', cluster.bootstrap, '-t', 'load', ...settings], file)
+      await load()
+      metrics.push({
+        metric: `metrics in the CPU profile of a broker, ${name}`,
+        unit: '%',
+        value: shareOfMetrics(await profileWorker(load)),
+        budget: 1,
+      })
+    }
+    return metrics
+  } finally {
+    await cluster.stop()
+    fs.rmSync(folder, { recursive: true, force: true })
+  }
+}
+
+/** A slow disk makes the requests much longer than the work of the client. */
+async function comparePercentiles({ bootstrap, supervisor }: RunningCluster): Promise<Metric[]> {
+  const client = new KafkaClient({ bootstrapServers: [bootstrap], clientId: 'bench', runtime: systemRuntime })
+  await client.admin.createTopics([{ name: 'load', partitionCount: 1, replicationFactor: 1 }])
+  const producer = client.producer({ lingerMs: 0 })
+  const durationsMs: number[] = []
+  for (let index = 0; index < 100; index += 1) {
+    supervisor.slowDisk(1, 100 + ((index * 37) % 100))
+    const startedAtMs = performance.now()
+    await producer.send({ topic: 'load', partition: 0, key: null, value: Buffer.from('x') })
+    durationsMs.push(performance.now() - startedAtMs)
+  }
+  supervisor.slowDisk(1, 0)
+  await client.close()
+  const response = await fetch(
+    `${supervisor.brokers[0]?.metricsUrl}/jolokia/read/kafka.network:type=RequestMetrics,name=TotalTimeMs,request=Produce`,
+  )
+  const { value }: { readonly value: Record<string, number> } = Object(await response.json())
+  durationsMs.sort((a, b) => a - b)
+  return [50, 75, 95].map((rank) => ({
+    metric: `produce time p${rank}, broker ÷ client`,
+    unit: '×',
+    value: Number(value[`${rank}thPercentile`]) / Number(durationsMs[rank - 1]),
+  }))
+}
+
+/** The CPU time of the app and the node together, as a rate for one sample every 10 seconds. */
+async function measureSampling(
+  { bootstrap, supervisor }: RunningCluster,
+  dataDirectory: string,
+): Promise<Metric> {
+  const client = new KafkaClient({ bootstrapServers: [bootstrap], clientId: 'bench', runtime: systemRuntime })
+  const database = new Database({ dataDirectory, logger: silentLogger, schema: METRICS_SCHEMA })
+  const clock = new ManualClock()
+  const collector = new Collector({
+    store: new MetricStore(database),
+    platform: { dataDirectory, secretCipher: createFileCipher(dataDirectory), notify: null },
+    clock,
+    logger: silentLogger,
+    connections: { profiles: () => [], connectedIds: () => [], client: () => client, nameOf: String },
+    localNodes: () => supervisor.nodes,
+  })
+  let before = process.cpuUsage()
+  for (let index = -SAMPLE_COUNT; index < SAMPLE_COUNT; index += 1) {
+    if (index === 0) before = process.cpuUsage()
+    clock.advance(10_000)
+    await collector.sample(LOCAL_CONNECTION_ID)
+  }
+  const { user, system } = process.cpuUsage(before)
+  await collector.dispose()
+  await database.close()
+  await client.close()
+  return {
+    metric: 'sample and store the metrics of one node',
+    unit: 'CPU-ms/s',
+    value: (user + system) / SAMPLE_COUNT / 10_000,
+  }
+}
+
+/** Profiles the only worker thread while `task` runs. */
+async function profileWorker(task: () => Promise<void>): Promise<Profiler.Profile> {
+  const session = new Session()
+  session.connect()
+  const sessionId = await new Promise<string>((resolve) => {
+    session.once('NodeWorker.attachedToWorker', ({ params }) => resolve(params.sessionId))
+    session.post('NodeWorker.enable', { waitForDebuggerOnStart: false })
+  })
+  const send = (method: string, params = {}) =>
+    new Promise<{ readonly profile: Profiler.Profile }>((resolve) => {
+      session.once('NodeWorker.receivedMessageFromWorker', (reply) =>
+        resolve(JSON.parse(reply.params.message).result),
+      )
+      session.post('NodeWorker.sendMessageToWorker', {
+        sessionId,
+        message: JSON.stringify({ id: 1, method, params }),
+      })
+    })
+  await send('Profiler.enable')
+  await send('Profiler.setSamplingInterval', { interval: 250 })
+  await send('Profiler.start')
+  await task()
+  const { profile } = await send('Profiler.stop')
+  session.disconnect()
+  return profile
+}
+
+/** The percentage of busy samples in the code of the metrics, and in the functions that it calls. */
+function shareOfMetrics({ nodes }: Profiler.Profile): number {
+  const called = new Set<number>()
+  let busyCount = 0
+  let metricsCount = 0
+  for (const { id, callFrame, hitCount = 0, children = [] } of nodes) {
+    if (callFrame.functionName !== '(idle)') busyCount += hitCount
+    if (!called.has(id) && !METRICS_CODE.test(callFrame.url)) continue
+    metricsCount += hitCount
+    for (const child of children) called.add(child)
+  }
+  return (100 * metricsCount) / busyCount
+}

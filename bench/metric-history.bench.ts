@@ -1,0 +1,112 @@
+/** Measures the size of a month of metrics with a simulated clock, and the Metrics page with 300 series of 24 hours. */
+import { spawn } from 'node:child_process'
+import { once } from 'node:events'
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { chromium, type Page } from 'playwright'
+import { silentLogger } from '#broker/base/logger'
+import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { waitForLocalCluster } from '../e2e/screens/shell.ts'
+import { METRICS_SCHEMA, MetricStore } from '../electron/services/metrics/metric-store.ts'
+import { Database } from '../electron/store/database.ts'
+import { CHROMIUM_FLAGS, findChromium } from '../scripts/test-tools.ts'
+import type { Metric } from './metric.ts'
+
+const SERIES_COUNT = 300
+const DAY_S = 86_400
+const FRAME_COUNT = 240
+
+export async function run(): Promise<readonly Metric[] | null> {
+  const executablePath = findChromium().path
+  if (executablePath === null) return null
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
+  try {
+    await fill(path.join(folder, 'month'), { dayCount: 30, stepS: 10 })
+    const { size } = fs.statSync(path.join(folder, 'month', 'loupe.duckdb'))
+    await fill(path.join(folder, 'day'), { dayCount: 1, stepS: 1 })
+    return [
+      { metric: 'database after 30 days of 300 series', unit: 'MB', value: size / 1e6 },
+      ...(await openApp(path.join(folder, 'day'), executablePath)),
+    ]
+  } finally {
+    fs.rmSync(folder, { recursive: true, force: true })
+  }
+}
+
+/** A third of the series have random values. The others are constant, as in an idle cluster. */
+async function fill(
+  dataDirectory: string,
+  { dayCount, stepS }: { readonly dayCount: number; readonly stepS: number },
+): Promise<void> {
+  const database = new Database({ dataDirectory, logger: silentLogger, schema: METRICS_SCHEMA })
+  await database.run(`INSERT INTO metric_series SELECT range, '${LOCAL_CONNECTION_ID}',
+    ['topic_records_in', 'topic_bytes_in', 'topic_bytes_out', 'topic_size'][range % 4 + 1], '', 'topic-' || range // 4
+    FROM range(${SERIES_COUNT})`)
+  const endS = Math.floor(Date.now() / 1_000)
+  for (let startS = endS - dayCount * DAY_S; startS < endS; startS += DAY_S) {
+    await database.run(`INSERT INTO metric_samples
+      SELECT ${startS} + range // ${SERIES_COUNT} * ${stepS}, ${stepS}, range % ${SERIES_COUNT},
+        if(range % 3 = 0, hash(range) % 100000000 / 1000, 1) FROM range(${(DAY_S / stepS) * SERIES_COUNT})`)
+    await new MetricStore(database).tidy((startS + DAY_S) * 1_000)
+  }
+  await database.close()
+}
+
+async function openApp(dataDirectory: string, executablePath: string): Promise<Metric[]> {
+  const browser = await chromium.launch({ executablePath, args: [...CHROMIUM_FLAGS] })
+  const app = spawn(
+    process.execPath,
+    ['dist/main/headless.js', '--headless', '--no-demo', '--data-dir', dataDirectory],
+    { cwd: path.resolve(import.meta.dirname, '..'), stdio: ['ignore', 'pipe', 'inherit'] },
+  )
+  const exited = once(app, 'exit')
+  try {
+    const page = await browser.newPage()
+    for await (const chunk of app.stdout.iterator({ destroyOnReturn: false })) {
+      const [address] = /http:\S+/.exec(String(chunk)) ?? []
+      if (address === undefined) continue
+      await page.goto(address)
+      break
+    }
+    return await measurePage(page)
+  } finally {
+    await browser.close()
+    app.kill('SIGTERM')
+    await exited
+  }
+}
+
+async function measurePage(page: Page): Promise<Metric[]> {
+  await waitForLocalCluster(page)
+  await page.getByRole('link', { name: 'Metrics' }).click()
+  await page.getByRole('button', { name: 'Last 5 minutes' }).click()
+  await page.getByText('Last 24 hours').click()
+  const startedAtMs = performance.now()
+  await page.getByRole('tablist', { name: 'Dashboards' }).getByRole('tab', { name: 'Topics' }).click()
+  await page.locator('.recharts-area').nth(23).waitFor({ state: 'attached', timeout: 120_000 })
+  const loadMs = performance.now() - startedAtMs
+  const session = await page.context().newCDPSession(page)
+  await session.send('Performance.enable', { timeDomain: 'threadTicks' })
+  const elapsedMs = await page.evaluate<number>(`(async () => {
+    const overlay = document.querySelector('.metric-overlay')
+    const startMs = performance.now()
+    for (let frame = 0; frame < ${FRAME_COUNT}; frame += 1) {
+      overlay.dispatchEvent(new PointerEvent('pointermove', { bubbles: true, clientX: 460 + 3 * frame }))
+      await new Promise(requestAnimationFrame)
+    }
+    return performance.now() - startMs
+  })()`)
+  const { metrics } = await session.send('Performance.getMetrics')
+  const read = (wanted: string) => Number(metrics.find(({ name }) => name === wanted)?.value)
+  return [
+    { metric: '300 series of 24 h at 1 s: open the dashboard', unit: 'ms', value: loadMs },
+    { metric: 'move the crosshair', unit: 'frames/s', value: (1_000 * FRAME_COUNT) / elapsedMs, budget: 50 },
+    {
+      metric: 'CPU time of the page per frame',
+      unit: 'ms',
+      value: (1_000 * read('TaskDuration')) / FRAME_COUNT,
+    },
+    { metric: 'JavaScript heap of the page', unit: 'MB', value: read('JSHeapTotalSize') / 1e6, budget: 200 },
+  ]
+}
