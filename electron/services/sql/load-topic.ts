@@ -193,7 +193,8 @@ async function readToFile(load: TopicLoad, read: FileRead): Promise<string> {
         if (doneRecords % PROGRESS_RECORDS === 0)
           report({ step: `Reading ${topic}`, doneRecords, totalRecords })
         doneRecords += 1
-        totals.readBytes += record.keyEnd - record.keyStart + record.valueEnd - record.valueStart
+        if (record.keyStart >= 0) totals.readBytes += record.keyEnd - record.keyStart
+        if (record.valueStart >= 0) totals.readBytes += record.valueEnd - record.valueStart
         return null
       },
     })

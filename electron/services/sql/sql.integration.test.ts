@@ -229,7 +229,7 @@ describe('reading', () => {
       readRecords: 0,
       snapshotAtMs: expect.any(Number),
     })
-    expect(await app.run(text)).toMatchObject({ rows: [['7']], readRecords: 1 })
+    expect(await app.run(text)).toMatchObject({ rows: [['7']], readRecords: 1, readBytes: 7 })
     await app.produce('growing', ['{"n":0.5}'])
     expect(await rowsOf(text)).toEqual([['7.5']])
     await app.client.admin.deleteRecords('growing', [{ partition: 0, offset: 2 }])

@@ -29,7 +29,7 @@ export function scanText(scans: Scans): { readonly title: string; readonly detai
     title: `${plural(
       sum(scans, (scan) => scan.recordCount),
       'record',
-    )} to read${sizeBytes > 0 ? `, ${formatBytes(sizeBytes)}` : ''}`,
+    )} to read from Kafka${sizeBytes > 0 ? `, ${formatBytes(sizeBytes)}` : ''}`,
     detail: `${plural(
       sum(scans, (scan) => scan.partitionCount),
       'partition',
@@ -52,10 +52,8 @@ export function scopeChoices(
   const durationMs = sum(scans, (scan) => scan.durationMs)
   const duration =
     durationMs >= 1_000 ? `about ${formatDuration(Math.round(durationMs / 1_000) * 1_000)}, ` : ''
-  const lacks = `lacks ${plural(
-    sum(scans, (scan) => scan.snapshot?.newerCount),
-    'record',
-  )}`
+  const newerCount = sum(scans, (scan) => scan.snapshot?.newerCount)
+  const lacks = newerCount === 0 ? 'up to date' : `lacks ${plural(newerCount, 'record')}`
   return [
     ...(times.length === 0
       ? []
