@@ -249,7 +249,16 @@ export const offsets = {
   }),
   restore: mutation({
     doc: 'Restores the offsets and metadata of a snapshot. Deletes the offset of a partition that had no offset in the snapshot. Other partitions do not change.',
-    input: z.object({ ...OneGroup, snapshotId: z.string(), confirmation: Confirmation }),
+    input: z.object({
+      ...OneGroup,
+      snapshotId: z.string(),
+      /** The offsets after the reset. If the group has committed other offsets since then, nothing is restored. */
+      expected: z
+        .array(z.object({ ...OnePartition, committedOffset: Int64.nullable() }))
+        .max(MAX_RESET_PARTITIONS)
+        .optional(),
+      confirmation: Confirmation,
+    }),
     output: OffsetsResult,
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'read-only', 'confirmation-required'],
   }),

@@ -188,6 +188,29 @@ test('applies the plan after the last member has left', async ({ loupe }) => {
   expect(await committedOf(kafka, 'live')).toEqual(['3', '3', '3'])
 })
 
+test('does not apply an invalid value, and does not undo later commits', async ({ loupe }) => {
+  const { page } = loupe
+  const kafka = await clientOf(loupe)
+  await commit(kafka, 'careful', 10)
+  await openReset(page, 'careful')
+  await page.getByRole('radio', { name: 'Offset', exact: true }).click()
+  const offset = page.getByRole('textbox', { name: 'Offset', exact: true })
+  const apply = page.getByRole('button', { name: 'Apply', exact: true })
+  await offset.fill('3')
+  await offset.press('Enter')
+  await expect(apply).toBeEnabled()
+  await offset.fill('1o0')
+  await offset.blur()
+  await expect(apply).toBeDisabled()
+  await offset.press('Escape')
+  await apply.click()
+  await expect(page.getByText(/^Applied at/)).toBeVisible()
+  await commit(kafka, 'careful', 5)
+  await page.getByRole('button', { name: 'Undo' }).click()
+  await expect(page.getByText(/committed offset 5 of .* after the reset/)).toBeVisible()
+  expect(await committedOf(kafka, 'careful')).toContain('5 checkpoint 0')
+})
+
 test('resets a group with the keyboard alone', async ({ loupe }) => {
   const { page } = loupe
   const kafka = await clientOf(loupe)

@@ -9,6 +9,10 @@ const iso = (text: string) => {
 }
 
 describe('typed times', () => {
+  it('rejects a day that the month does not have', () => {
+    expect(iso('2026-02-31 10:00')).toBeNull()
+  })
+
   it.each([
     ['10m ago', '2026-03-01T11:50:00.000Z'],
     ['2h', '2026-03-01T10:00:00.000Z'],

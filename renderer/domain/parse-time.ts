@@ -46,9 +46,10 @@ export function parseTime(text: string, context: TimeContext): RecordTime | null
   if (day === undefined && clock === undefined) return null
   const timeOfDay = (clock ?? '00:00').padStart(5, '0')
   const suffix = zone ?? (context.timeZone === 'utc' ? 'Z' : '')
-  const parsed = Date.parse(
-    `${dateOf(day ?? 'today', context)}T${timeOfDay.length === 4 ? `0${timeOfDay}` : timeOfDay}${suffix}`,
-  )
+  const date = dateOf(day ?? 'today', context)
+  // Date.parse turns February 31 into a day in March.
+  if (new Date(date).getUTCDate() !== Number(date.slice(-2))) return null
+  const parsed = Date.parse(`${date}T${timeOfDay.length === 4 ? `0${timeOfDay}` : timeOfDay}${suffix}`)
   return Number.isNaN(parsed) ? null : parsed
 }
 

@@ -75,6 +75,31 @@ export function checkPlan(
   })
 }
 
+/**
+ * An undo must not overwrite the progress of a consumer. A partition can already have its saved offset after a partly
+ * successful undo. @throws AppError broker-error.
+ */
+export function assertNoNewCommits(
+  { positions }: GroupPositions,
+  known: {
+    readonly saved: readonly SavedOffset[]
+    readonly expected: readonly Omit<PartitionResult, 'error'>[]
+  },
+): void {
+  const saved = new Map(known.saved.map((row) => [partitionKey(row), String(row.offset)]))
+  const expected = new Map(known.expected.map((row) => [partitionKey(row), String(row.committedOffset)]))
+  for (const position of positions) {
+    const { topic, partition, committedOffset } = position
+    const key = partitionKey(position)
+    if (committedOffset === null || !expected.has(key)) continue
+    if ([expected.get(key), saved.get(key)].includes(String(committedOffset))) continue
+    throw new AppError(
+      'broker-error',
+      `The group committed offset ${committedOffset} of ${topic}-${partition} after the reset. To go back anyway, start a new reset with the strategy Snapshot.`,
+    )
+  }
+}
+
 /** Checks the offsets of a snapshot before they are restored. Rejects partitions that were deleted. */
 export function checkSnapshot(positions: GroupPositions, saved: readonly SavedOffset[]): CheckedChanges {
   return checkEach(positions, saved, (row, position) =>

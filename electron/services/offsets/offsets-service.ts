@@ -9,7 +9,13 @@ import type { ConnectionId } from '#contract/values'
 import { asAppErrors, type ClusterAccess, kafkaCommand } from '../cluster-access.ts'
 import type { JobRunner } from '../job-runner.ts'
 import { partitionKey } from '../read-offsets.ts'
-import { assertEmpty, checkPlan, checkSnapshot, type OffsetChange } from './change-offsets.ts'
+import {
+  assertEmpty,
+  assertNoNewCommits,
+  checkPlan,
+  checkSnapshot,
+  type OffsetChange,
+} from './change-offsets.ts'
 import { findFirstRecord, findTargets } from './find-targets.ts'
 import { GroupChanges, savedOffsets } from './group-changes.ts'
 import { type GroupPositions, readPositions } from './group-positions.ts'
@@ -175,6 +181,7 @@ export function createOffsetsService(access: ClusterAccess, parts: OffsetsParts)
           const client = access.client(connectionId)
           const positions = await readPositions(client, { groupId, others: saved }, signal)
           assertEmpty(positions, groupId)
+          assertNoNewCommits(positions, { saved, expected: input.expected ?? [] })
           const command = fileCommand(access, { connectionId, groupId, positions })
           return { ...checkSnapshot(positions, saved), reason: 'Restore snapshot', positions, command }
         })

@@ -1,5 +1,8 @@
-import { type ReactNode, useState } from 'react'
+import { createContext, type ReactNode, useContext, useEffect, useState } from 'react'
 import { TextField } from '../../ui/text-field.tsx'
+
+/** Receives the problem of the field. The plan still has the previous value, so the page must not apply it. */
+export const FieldProblemContext = createContext<(problem: string | null) => void>(() => {})
 
 export interface CommitFieldProps {
   readonly label: string
@@ -16,6 +19,11 @@ export interface CommitFieldProps {
 export function CommitField({ label, text, placeholder, onCommit, unit, width }: CommitFieldProps) {
   const [typed, setTyped] = useState<string | null>(null)
   const [problem, setProblem] = useState<string | null>(null)
+  const reportProblem = useContext(FieldProblemContext)
+  useEffect(() => {
+    reportProblem(problem)
+    return () => reportProblem(null)
+  }, [problem, reportProblem])
   const commit = () => {
     if (typed === null) return
     const found = onCommit(typed)

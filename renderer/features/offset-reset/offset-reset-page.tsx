@@ -10,6 +10,7 @@ import { usePageState } from '../../navigation/page-state.ts'
 import { routes } from '../../navigation/routes.ts'
 import { keepTabOpen } from '../../navigation/tab-store.ts'
 import { Skeleton } from '../../ui/skeleton.tsx'
+import { FieldProblemContext } from './commit-field.tsx'
 import { createDraft, ResetDraft, ResetSearch } from './draft.ts'
 import { LiveStrip } from './live-strip.tsx'
 import { withResult } from './plan-rows.ts'
@@ -32,7 +33,8 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
   const [applied] = useAppliedReset()
   const isApplied = applied !== null
   const query = useResetPlan(groupId, shown, !isApplied)
-  const reset = useReset({ groupId, draft, query })
+  const [fieldProblem, setFieldProblem] = useState<string | null>(null)
+  const reset = useReset({ groupId, draft, query, fieldProblem })
   const members = useMembers(groupId) ?? query.plan?.members ?? []
   const planned = isApplied ? withResult(applied.planned, applied.result) : query.plan?.partitions
   const leave = () => openPage(routes.group(connectionId, groupId))
@@ -58,7 +60,9 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
         reset={reset}
         isNew={planned?.every(({ committedOffset }) => committedOffset === null) ?? false}
       />
-      <StrategyBar groupId={groupId} draft={shown} isDisabled={isApplied} onChange={change} />
+      <FieldProblemContext value={setFieldProblem}>
+        <StrategyBar groupId={groupId} draft={shown} isDisabled={isApplied} onChange={change} />
+      </FieldProblemContext>
       {planned !== undefined && (
         <PlanView
           groupId={groupId}

@@ -58,9 +58,12 @@ export interface ResetInput {
   readonly groupId: string
   readonly draft: ResetDraft
   readonly query: PlanQuery
+  /** The problem with the typed value of the strategy, or null. */
+  readonly fieldProblem: string | null
 }
 
-export function useReset({ groupId, draft, query }: ResetInput): Reset {
+export function useReset(input: ResetInput): Reset {
+  const { groupId, draft, query } = input
   const client = useClient()
   const queries = useQueryClient()
   const { id: connectionId, name } = useConnection()
@@ -113,7 +116,7 @@ export function useReset({ groupId, draft, query }: ResetInput): Reset {
     },
   })
   const restoration = useMutation({
-    mutationFn: async (snapshotId: string) => {
+    mutationFn: async ({ snapshotId, partitions }: OffsetsResult) => {
       const answer = await confirm({
         title: 'Undo reset',
         description: `Restores the offsets and metadata of ${groupId} on ${name} from before the reset.`,
@@ -121,7 +124,8 @@ export function useReset({ groupId, draft, query }: ResetInput): Reset {
         objectName: groupId,
       })
       if (answer === null) return
-      const restored = await client.offsets.restore({ ...group, snapshotId, ...answer })
+      const expected = partitions.filter(({ error }) => error === null)
+      const restored = await client.offsets.restore({ ...group, snapshotId, expected, ...answer })
       void refresh()
       assertAllChanged(restored)
       setApplied(null)
@@ -145,14 +149,21 @@ export function useReset({ groupId, draft, query }: ResetInput): Reset {
     applyWhenEmpty: () => start(() => scheduling.mutate()),
     stopWaiting: waiting.stop,
     undo: () => {
-      if (applied !== null) start(() => restoration.mutate(applied.result.snapshotId))
+      if (applied !== null) start(() => restoration.mutate(applied.result))
     },
     finish: () => setApplied(null),
     isBusy: changes.some(({ isPending }) => isPending),
     problem: text === null ? null : { title, text },
     dismiss,
-    disabledReason: readOnlyReason ?? (query.input === null ? missingValueText(draft) : null),
+    disabledReason: readOnlyReason ?? (applied === null ? planProblem(input) : null),
   }
+}
+
+/** The user can apply only the plan that the page shows. */
+function planProblem({ draft, query, fieldProblem }: ResetInput): string | null {
+  if (fieldProblem !== null) return fieldProblem
+  if (query.input === null) return missingValueText(draft)
+  return query.isOutdated ? 'Wait for the plan, and check it.' : null
 }
 
 interface WaitingReset {
