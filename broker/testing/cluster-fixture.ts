@@ -208,7 +208,7 @@ export class ClusterFixture {
       throw new KafkaError('UNKNOWN_SERVER_ERROR', `topic ${name}: ${topic?.errorMessage ?? 'no response'}`)
     }
     const knownBy = options.knownBy ?? this.brokerIds
-    for (const brokerId of knownBy) await this.#until(() => this.#hasTopic(name, brokerId))
+    for (const brokerId of knownBy) await this.#until(() => this.#hasTopic(topic, brokerId))
     return topic.topicId
   }
 
@@ -345,13 +345,17 @@ export class ClusterFixture {
     if (this.fatalErrors.length > 0) throw this.fatalErrors[0]
   }
 
-  async #hasTopic(name: string, broker: number): Promise<boolean> {
+  async #hasTopic(
+    { name, topicId }: { readonly name: string; readonly topicId: Uuid },
+    broker: number,
+  ): Promise<boolean> {
     const { topics } = await this.call(
       metadata,
       { topics: [{ name }], allowAutoTopicCreation: false },
       { version: 12, broker },
     )
-    return topics[0]?.errorCode === 0 && topics[0].partitions.every(({ errorCode }) => errorCode === 0)
+    // The broker can still have a deleted topic with the same name.
+    return topics[0]?.topicId === topicId && topics[0].partitions.every(({ errorCode }) => errorCode === 0)
   }
 
   async #until(condition: () => Promise<boolean>): Promise<void> {
