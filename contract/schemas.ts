@@ -162,7 +162,7 @@ export const DraftImpact = z.object({
     z.object({
       path: z.string(),
       /** `lost`: the draft does not have the field. `defaulted`: the records do not have it. */
-      effect: z.enum(['lost', 'defaulted', 'unfillable']),
+      effect: z.enum(['lost', 'defaulted', 'unfillable', 'misread']),
       records: z.number().int(),
       /** A value from a record, or the default value; null when there is none. */
       example: z.string().nullable(),

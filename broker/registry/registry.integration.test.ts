@@ -318,6 +318,11 @@ describe('a new version', () => {
     expect(await call('POST', `${path}/tags`, { tagsToAdd: 'PII' })).toMatchObject({ error_code: 42201 })
   })
 
+  it('cannot have the Protobuf field number 0', async () => {
+    const body = { schemaType: 'PROTOBUF', schema: 'syntax = "proto3"; message M { int32 a = 0; }' }
+    expect(await call('POST', '/subjects/zero/versions', body)).toMatchObject({ error_code: 42201 })
+  })
+
   it('cannot overwrite an existing version', async () => {
     const path = '/subjects/numbered/versions'
     await call('POST', path, record([id]))

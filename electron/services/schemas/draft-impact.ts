@@ -2,16 +2,15 @@
 import { parseExactJson } from '#broker/serde/exact-json'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { PayloadError } from '#broker/serde/payload-error'
-import type { SchemaCodec } from '#broker/serde/schema-codec'
+import type { SchemaCodec, SchemaText } from '#broker/serde/schema-codec'
 import type { SchemaKey } from '#broker/serde/schema-frame'
-import type { DraftImpact } from '#contract/schemas'
+import type { DraftImpact, FieldChange } from '#contract/schemas'
 import type { SchemaDecoders } from '../schema-decoders.ts'
 import { compareFields, listFields } from './fields/compare-fields.ts'
 import { jsonText } from './fields/exact-text.ts'
 import type { ListedField } from './fields/field-list.ts'
 import { valueAt } from './fields/value-at.ts'
 import type { RecordPayload } from './newest-payloads.ts'
-import type { ResolvedSchema } from './parse-schema.ts'
 
 /** Maximum number of characters of an example. */
 const MAX_EXAMPLE_CHARACTERS = 100
@@ -27,12 +26,14 @@ interface Comparison {
   readonly lost: readonly string[]
   /** Fields that only the draft has. */
   readonly added: readonly ListedField[]
+  /** Avro fields with another scale or time unit. Compatibility rules ignore this, but the values change. */
+  readonly misread?: readonly FieldChange[]
 }
 
 export class ImpactCounter {
-  readonly #draft: ResolvedSchema
+  readonly #draft: SchemaText
   readonly #draftFields: readonly ListedField[]
-  readonly #decoders: SchemaDecoders
+  readonly #decoders: Pick<SchemaDecoders, 'load'>
   /** By the id of the schema of the records. A text is the reason why its records cannot be read. */
   readonly #comparisons = new Map<SchemaKey | null, Comparison | string>()
   readonly #fields = new Map<string, FieldEffect>()
@@ -40,7 +41,7 @@ export class ImpactCounter {
   #failedRecords = 0
   #failure: string | null = null
 
-  constructor(draft: ResolvedSchema, decoders: SchemaDecoders) {
+  constructor(draft: SchemaText, decoders: Pick<SchemaDecoders, 'load'>) {
     this.#draft = draft
     this.#draftFields = listFields(draft)
     this.#decoders = decoders
@@ -65,7 +66,7 @@ export class ImpactCounter {
 
   /** Fields with the most serious effect come first. */
   result(topics: readonly string[]): DraftImpact {
-    const order = ['unfillable', 'lost', 'defaulted']
+    const order = ['unfillable', 'misread', 'lost', 'defaulted']
     return {
       topics: [...topics],
       readRecords: this.#readRecords,
@@ -105,13 +106,17 @@ export class ImpactCounter {
     return {
       decode: (bytes) => codec.decode(bytes),
       readWithDraft: (bytes) => draftCodec.decode(bytes),
+      misread: changes.filter(changesUnit),
       ...fields,
     }
   }
 
-  #countFields({ lost, added }: Comparison, text: string): void {
-    if (lost.length + added.length === 0) return
+  #countFields({ lost, added, misread = [] }: Comparison, text: string): void {
+    if (lost.length + added.length + misread.length === 0) return
     const value = parseExactJson(text)
+    for (const { path, before, after } of misread)
+      if ((valueAt(value, path) ?? null) !== null)
+        this.#count({ path, effect: 'misread', example: `${before} → ${after}` })
     for (const path of lost) {
       const before = valueAt(value, path)
       if (before !== undefined && before !== null)
@@ -135,6 +140,14 @@ export class ImpactCounter {
       example: known?.example ?? example?.slice(0, MAX_EXAMPLE_CHARACTERS) ?? null,
     })
   }
+}
+
+/** The scale of a decimal, or the unit of a time. */
+const UNIT = /(?<=decimal\(\d+, )\d+|(?<=time(?:stamp)?-)\w+/
+
+function changesUnit({ change, before, after }: FieldChange): boolean {
+  const [from, to] = [before, after].map((type) => UNIT.exec(type ?? '')?.[0])
+  return change === 'type' && from !== undefined && to !== undefined && from !== to
 }
 
 /** JSON payloads do not need their schema. The draft checks them. */

@@ -1,6 +1,9 @@
 /** Protocol Buffers schemas in the registry. */
+
 import { parseExactJson, sortedJson } from '../../../serde/exact-json.ts'
+import { allMessages } from '../../../serde/protobuf/message-indexes.ts'
 import { type ProtoFile, parseProtoFile } from '../../../serde/protobuf/parse-protobuf.ts'
+import { InvalidSchemaError } from '../../../serde/schema-source.ts'
 import type { ParsedSchema, SchemaFormat } from '../schema-format.ts'
 import { descriptorToText, isFileDescriptor, textToDescriptor } from './file-descriptor.ts'
 import { findChangesThatLoseData } from './protobuf-compatibility.ts'
@@ -15,6 +18,7 @@ export const protobufFormat: SchemaFormat<ProtobufSchema> = {
   parse: (source, references) => {
     const text = isFileDescriptor(source) ? descriptorToText(source) : source
     const file = parseProtoFile(text, references)
+    checkFieldNumbers(file)
     const types = file.types.map((type) => [type.fullName, type.toJSON({ keepComments: false })])
     const { packageName, isProto2 } = file
     const identity = JSON.stringify({ packageName, isProto2, types: Object.fromEntries(types) })
@@ -29,4 +33,13 @@ export const protobufFormat: SchemaFormat<ProtobufSchema> = {
     }
   },
   findIncompatibilities: (previous, next) => findChangesThatLoseData(previous.file, next.file),
+}
+
+const MAX_FIELD_NUMBER = 2 ** 29 - 1
+
+/** protobufjs accepts numbers that other parsers reject. */
+function checkFieldNumbers({ types }: ProtoFile): void {
+  for (const { name, id } of allMessages(types).flatMap(({ fieldsArray }) => fieldsArray))
+    if (id < 1 || id > MAX_FIELD_NUMBER)
+      throw new InvalidSchemaError(`The number of the field ${name} must be from 1 to ${MAX_FIELD_NUMBER}.`)
 }

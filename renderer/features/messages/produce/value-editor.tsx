@@ -129,7 +129,11 @@ function ValueContent(props: ValueEditorProps & { readonly isForm: boolean }) {
           language={schema !== null || looksLikeJson(draft.text) ? 'json' : 'plaintext'}
           textSchema={schema === null ? undefined : textSchema}
           wrapsLines
-          placeholder="JSON or any text. Ctrl+Space offers template values."
+          placeholder={
+            schema === null
+              ? 'JSON or any text. Ctrl+Space offers template values.'
+              : 'JSON that matches the schema. Select Form to start with a sample.'
+          }
           {...marks}
           {...(suggest === undefined ? {} : { suggest })}
           {...(isLocked === true ? {} : { onChange: (text: string) => onChange({ ...draft, text }) })}

@@ -119,6 +119,7 @@ function ImpactRows({ impact, isDone }: { readonly impact: DraftImpact; readonly
 
 const EFFECTS: Readonly<Record<DraftImpact['fields'][number]['effect'], string>> = {
   lost: 'Lost',
+  misread: 'Gets a wrong value',
   defaulted: 'Gets the default',
   unfillable: 'Cannot be filled',
 }
