@@ -29,6 +29,7 @@ const StoredPayload = z.object({
   mode: z.enum(['text', 'hex', 'file', 'empty', 'null']),
   text: z.string(),
   hex: z.string(),
+  isForm: z.boolean().optional(),
   file: z.object({ name: z.string(), sizeBytes: z.number(), base64: z.string() }).nullable(),
   schema: z
     .object({ id: z.number(), message: z.string().nullable(), subject: z.string(), version: z.number() })

@@ -33,6 +33,8 @@ export interface PayloadDraft {
   readonly file: FileContent | null
   /** The schema of the text. Null: without a schema. Undefined: the latest version of the subject of the topic. */
   readonly schema?: DraftSchema | null | undefined
+  /** Whether the user edits the text in a form. */
+  readonly isForm?: boolean | undefined
 }
 
 export interface HeaderDraft {

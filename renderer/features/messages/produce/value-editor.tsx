@@ -2,8 +2,6 @@ import { Eye, ListTree } from 'lucide-react'
 import { useMemo } from 'react'
 import { templateTags } from '#contract/template'
 import { Bytes } from '../../../domain/values.tsx'
-import { asBoolean } from '../../../lib/local-store.ts'
-import { usePageState } from '../../../navigation/page-state.ts'
 import { Button } from '../../../ui/button.tsx'
 import { CodeEditor } from '../../../ui/code-editor/code-editor.tsx'
 import type { CodeEditorProps, TextProblem } from '../../../ui/code-editor/code-editor-props.ts'
@@ -35,10 +33,9 @@ export interface ValueEditorProps {
 /** The editor for the value, or the preview of the complete record. */
 export function ValueEditor(props: ValueEditorProps) {
   const { draft, sizeBytes, isPreview, onPreviewChange, onChange } = props
-  const [prefersForm, setPrefersForm] = usePageState('produceForm', false, asBoolean)
   const sample = useSchemaText(props.schema).data?.sample
   const hasForm = draft.mode === 'text' && sample !== undefined && props.isLocked !== true
-  const isForm = hasForm && prefersForm
+  const isForm = hasForm && draft.isForm === true
   return (
     <div className="produce-value">
       <div className="produce-row">
@@ -72,8 +69,8 @@ export function ValueEditor(props: ValueEditorProps) {
             icon={<ListTree size={13} />}
             aria-pressed={isForm}
             onClick={() => {
-              if (!isForm && draft.text.trim() === '') onChange({ ...draft, text: sample })
-              setPrefersForm(!isForm)
+              const text = !isForm && draft.text.trim() === '' ? sample : draft.text
+              onChange({ ...draft, text, isForm: !isForm })
               onPreviewChange(false)
             }}
           >
