@@ -160,7 +160,9 @@ describe('a consumer group', () => {
     const redeliveredRecords = await readUntil([first], () => first.assignment().length === 4)
     expect(first.assignment()).toHaveLength(4)
     // Only the records that the first member has not committed are delivered again.
-    const records = [...redeliveredRecords, ...(await readUntil([first], ({ length }) => length > 0))]
+    const hasReadAll = () =>
+      [0, 1, 2, 3].reduce((sum, partition) => sum + Number(first.position('shared', partition)), 0) === 500
+    const records = [...redeliveredRecords, ...(await readUntil([first], hasReadAll))]
     const secondCount = 100 - newRecords.filter(({ partition }) => partition < 2).length
     expect(records.length).toBeLessThanOrEqual(100)
     expect(secondCount).toBeGreaterThan(0)
