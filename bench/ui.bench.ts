@@ -2,6 +2,7 @@
  * Measures the page in Chromium with a large cluster: 10,000 topics and groups, a topic of 5,000,000 records, and a
  * value of 20 MB. With `--record` the results also go to `docs/reference/budgets.md`.
  */
+
 import { spawn } from 'node:child_process'
 import fs from 'node:fs'
 import os from 'node:os'
@@ -9,6 +10,7 @@ import path from 'node:path'
 import { type Browser, chromium, type Page } from 'playwright'
 import { KafkaClient, systemRuntime } from '#broker'
 import { bootstrapOf } from '../e2e/screens/local-cluster.ts'
+import { registerSchema, registryUrlOf, writeSubjects } from '../e2e/screens/schema-registry.ts'
 import { goTo, goToAddress, waitForLocalCluster } from '../e2e/screens/shell.ts'
 import { CHROMIUM_FLAGS, findChromium, findKcat } from '../scripts/test-tools.ts'
 import type { Metric } from './metric.ts'
@@ -19,6 +21,7 @@ const WAIT_MS = 60_000
 const SCROLL_STEPS = 120
 const LIVE_RECORDS_PER_SECOND = 50_000
 const LIVE_SECONDS = 10
+const SUBJECTS = 5_000
 const TICK_MS = 10
 
 /** Returns null if Chromium or kcat is not installed. */
@@ -55,13 +58,36 @@ async function measurePages(browser: Browser, url: string): Promise<readonly Met
   await page.goto(url)
   await waitForLocalCluster(page)
   const bootstrap = await bootstrapOf(page)
+  const subjects = await measureSubjects(page, bootstrap)
   await fillCluster(bootstrap)
   return [
+    subjects,
     ...(await measureLists(page)),
     ...(await measureRecords(page)),
     ...(await measureLargeValue(page)),
     ...(await measureLive(page, bootstrap)),
   ]
+}
+
+async function measureSubjects(page: Page, bootstrap: string): Promise<Metric> {
+  const registry = await registryUrlOf(page)
+  const schemaOf = (index: number) => ({
+    schema: JSON.stringify({ type: 'record', name: `Event${index}`, fields: [{ name: 'id', type: 'long' }] }),
+  })
+  await registerSchema(registry, 'first', schemaOf(0)) // creates the topic of the registry
+  await writeSubjects(
+    bootstrap,
+    new Map(
+      Array.from({ length: SUBJECTS - 2 }, (_, index) => [`events-${index}-value`, schemaOf(index + 1)]),
+    ),
+  )
+  await registerSchema(registry, 'last', schemaOf(0)) // waits until the registry has read all subjects
+  const value = await measureMs(async () => {
+    await goTo(page, 'Schemas')
+    await page.getByRole('grid').getByRole('row').nth(10).waitFor()
+  })
+  await goTo(page, 'Settings') // so that the next measurement does not find these rows
+  return { metric: 'List of 5,000 subjects: first rows', unit: 'ms', value, budget: 1_000 }
 }
 
 async function measureLists(page: Page): Promise<readonly Metric[]> {
