@@ -128,10 +128,9 @@ describe('a cluster of three brokers and three controllers', () => {
     for (let round = 0; round < 8; round += 1) {
       const transaction = await producer.transaction()
       const values = [`${round}-a`, `${round}-b`]
-      await transaction.send({
-        topic,
-        messages: values.map((value, partition) => ({ value, partition })),
-      })
+      // If one broker fails, kafkajs also repeats its pending requests to other brokers, with new sequence numbers.
+      for (const [partition, value] of values.entries())
+        await transaction.send({ topic, messages: [{ value, partition }] })
       if (round === 2) {
         const leader = await leaderOf(topic)
         await cluster().supervisor.act(leader, 'kill')
