@@ -22,7 +22,7 @@ export {
   startCluster,
 } from './start-cluster.ts'
 export { CLUSTER_PROTOCOLS, type ClusterProtocol } from './start-options.ts'
-export { type RunningRegistry, startRegistry } from './start-registry.ts'
+export { type RunningRegistry, registrySettingsOf, startRegistry } from './start-registry.ts'
 export { TIMER_PROFILES, type TimerProfile } from './timer-profiles.ts'
 export { KafkaError } from './wire/kafka-error.ts'
 export type { RecordView } from './wire/record.ts'

@@ -16,13 +16,13 @@ import type { PortMove } from './cluster/local-cluster-options.ts'
 import type { Isolation } from './cluster/node-host.ts'
 import type { ClientSettings, SecurityProtocol } from './cluster/node-security.ts'
 import { RACK_AWARE_SELECTOR } from './config/broker-settings.ts'
-import { internalAccessTo, internalCredentials, runtimeWith } from './internal-access.ts'
+import { internalCredentials, runtimeWith } from './internal-access.ts'
 import { prepareSecurity } from './node/development-security.ts'
 import { newUuid } from './node/new-uuid.ts'
 import { systemClock } from './node/system-clock.ts'
 import { systemRandom } from './node/system-random.ts'
 import { type ClusterProtocol, checkEphemeral, checkStartOptions, configTexts } from './start-options.ts'
-import { type RunningRegistry, startRegistry } from './start-registry.ts'
+import { type RunningRegistry, registrySettingsOf, startRegistry } from './start-registry.ts'
 import { PROFILE_CONFIGS, type TimerProfile } from './timer-profiles.ts'
 
 /** Options of `startCluster`. All are optional. */
@@ -276,7 +276,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
   try {
     await supervisor.start()
     if (options.schemaRegistry === true) {
-      registry = await startRegistry({ ...internalAccessTo(supervisor), port: 0 })
+      registry = await startRegistry({ ...registrySettingsOf(supervisor), port: 0 })
     }
   } catch (error) {
     await supervisor.dispose()

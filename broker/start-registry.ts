@@ -1,13 +1,33 @@
 /** Starts the schema registry of a cluster in its own thread. */
 import { once } from 'node:events'
+import type { LocalCluster } from './cluster/local-cluster.ts'
 import { startWorker } from './cluster/start-worker.ts'
+import { basicAuthorization, type HttpEndpoint } from './http/http-client.ts'
+import { internalAccessTo } from './internal-access.ts'
 import type { RegistryWorkerData } from './node/registry-worker.ts'
 
 /** A running schema registry. */
 export interface RunningRegistry {
   /** For example `http://127.0.0.1:8081`. */
   readonly url: string
+  /** The URL, with the credentials of `admin` on a secured cluster. */
+  readonly endpoint: HttpEndpoint
   stop(): Promise<void>
+}
+
+/** Returns the settings for the registry of a running cluster. The registry of a secured cluster is also secured. */
+export function registrySettingsOf(cluster: LocalCluster): Omit<RegistryWorkerData, 'port'> {
+  const { security, client, configs } = cluster.options
+  if (security === null || client === null) return internalAccessTo(cluster)
+  const listeners = [
+    { protocol: security.protocol, servers: cluster.bootstrapServers },
+    ...security.listeners.map(({ name, protocol }) => ({ protocol, servers: cluster.serversOf(name) })),
+  ]
+  const saslListener = listeners.find(({ protocol }) => protocol.startsWith('SASL')) ?? null
+  return {
+    ...internalAccessTo(cluster),
+    security: { hasTls: security.protocol.endsWith('SSL'), admin: client, saslListener, configs },
+  }
 }
 
 /**
@@ -23,5 +43,13 @@ export async function startRegistry(
   })
   const [port] = await once(worker.port, 'message')
   worker.port.unref()
-  return { url: `http://127.0.0.1:${port}`, stop: () => worker.stop() }
+  const endpoint = endpointOf(port, data.security)
+  return { url: endpoint.url, endpoint, stop: () => worker.stop() }
+}
+
+function endpointOf(port: number, security: RegistryWorkerData['security']): HttpEndpoint {
+  const url = `${security?.hasTls ? 'https' : 'http'}://127.0.0.1:${port}`
+  if (security === undefined) return { url, authorization: null }
+  const { username, password, authority } = security.admin
+  return { url, authorization: basicAuthorization(username, password), tls: { trusted: authority } }
 }

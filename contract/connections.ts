@@ -65,6 +65,17 @@ export const SaslMechanism = z.enum([
 ])
 export type SaslMechanism = z.infer<typeof SaslMechanism>
 
+/** The labels of the user name and the password for each mechanism. */
+export const LOGIN_LABELS: Readonly<
+  Record<Exclude<SaslMechanism, 'GSSAPI'>, readonly [user: string, password: string]>
+> = {
+  PLAIN: ['User name', 'Password'],
+  'SCRAM-SHA-256': ['User name', 'Password'],
+  'SCRAM-SHA-512': ['User name', 'Password'],
+  OAUTHBEARER: ['Client ID', 'Client secret'],
+  AWS_MSK_IAM: ['Access key ID', 'Secret access key'],
+}
+
 /** Maximum number of characters of certificates in PEM format. */
 const MAX_PEM_CHARACTERS = 200_000
 
@@ -85,6 +96,12 @@ export const ConnectionSecurity = z.object({
   tokenUrl: z.union([z.literal(''), z.url({ protocol: /^https?$/, error: 'The URL starts with https://.' })]),
   /** Scopes for OAUTHBEARER, separated by spaces. */
   scope: z.string().max(1_000),
+  /** SASL extensions for OAUTHBEARER (KIP-342), for example `logicalCluster=lkc-1,identityPoolId=pool-1`. */
+  extensions: z
+    .string()
+    .max(1_000)
+    .regex(/^( *[a-z]+=[^,\p{Cc}]+(,|$))*$/iu, 'Enter name=value, separated by commas.')
+    .optional(),
   /** The region for AWS_MSK_IAM, for example `eu-central-1`. */
   region: z.string().max(100),
   /** For GSSAPI: the first part of the Kerberos principal of the brokers. Default: `kafka`. */
@@ -96,6 +113,8 @@ export const ConnectionSecurity = z.object({
   trustStore: z.string().max(MAX_PEM_CHARACTERS),
   /** The path of a file with the key and the certificate of the client; empty without a client certificate. */
   keyStore: z.string().max(4_096),
+  /** The path of the private key in PEM format, if `keyStore` contains only the certificate. */
+  keyFile: z.string().max(4_096).optional(),
   /** False accepts certificates for other host names. */
   checksHostName: z.boolean(),
   /** For example `socks5://proxy:1080`, `http://user@proxy:3128` or `ssh://user@bastion`; empty without a proxy. */
@@ -174,8 +193,18 @@ export const ConnectionProfile = z.object({
   security: ConnectionSecurity.default(NO_CONNECTION_SECURITY),
   /** The names of the saved secrets. */
   savedSecrets: z.array(SecretName).default([]),
+  /** The folder with the client settings of the local cluster, while it is secured. */
+  securityFolder: z.string().optional(),
 })
 export type ConnectionProfile = z.infer<typeof ConnectionProfile>
+
+/**
+ * Returns the folder in which shown commands expect `client.properties` and `kcat.conf`; undefined without TLS and SASL. For a
+ * remote cluster, the user provides these files in the current folder.
+ */
+export function securityFolderOf(profile: ConnectionProfile | null | undefined): string | undefined {
+  return profile && profile.security.protocol !== 'PLAINTEXT' ? '.' : profile?.securityFolder
+}
 
 /** A new connection, or new values of a saved one. */
 export const ConnectionInput = z.object({

@@ -3,6 +3,11 @@ export function shellCommand(words: readonly string[]): string {
   return words.map(quote).join(' ')
 }
 
+/** Returns the arguments of Kafka's tools for a secured cluster. See `securityFolderOf`. */
+export function commandConfigOf(securityFolder: string | undefined): readonly string[] {
+  return securityFolder === undefined ? [] : ['--command-config', `${securityFolder}/client.properties`]
+}
+
 function quote(text: string): string {
   return /^[\w.,:=/@%+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`
 }

@@ -11,6 +11,7 @@ import {
   NodeStartError,
   openLocalCluster,
   type RunningRegistry,
+  registrySettingsOf,
   runtimeWith,
   startRegistry,
 } from '#broker'
@@ -103,7 +104,7 @@ async function main(): Promise<void> {
     metrics: metricsUrl,
   }))
   const access = internalAccessTo(cluster)
-  if (settings.hasRegistry) registry = await startRegistry({ ...access, port: null })
+  if (settings.hasRegistry) registry = await startRegistry({ ...registrySettingsOf(cluster), port: null })
   const { client } = cluster.options
   const services = {
     controllers: cluster.controllers.map(({ nodeId, metricsUrl }) => ({ id: nodeId, metrics: metricsUrl })),
@@ -116,7 +117,7 @@ async function main(): Promise<void> {
     const demo = startDemo({
       bootstrap: access.bootstrapServers.join(','),
       runtime: runtimeWith(access.credentials),
-      schemaRegistry: registry?.url ?? null,
+      schemaRegistry: registry?.endpoint ?? null,
       onError: (message) => process.stderr.write(`loupe: demo: ${message}\n`),
     })
     stopDemo = () => demo.stop()

@@ -2,7 +2,7 @@
 
 import fs from 'node:fs'
 import path from 'node:path'
-import { type PortMove, runtimeWith, startRegistry, systemRuntime } from '#broker'
+import { type PortMove, registrySettingsOf, runtimeWith, startRegistry, systemRuntime } from '#broker'
 import { DisposableStack } from '#broker/base/disposable'
 import { describeError, type Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
@@ -108,12 +108,12 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
     isSecured: settings.value.isLocalClusterSecured,
     onSecured: (isLocalClusterSecured) => void settings.update({ isLocalClusterSecured }),
     isDemoEnabled: options.isDemoAllowed && settings.value.demoData,
-    startRegistry: (access) => startRegistry({ ...access, port: null }),
+    startRegistry: (cluster) => startRegistry({ ...registrySettingsOf(cluster), port: null }),
     startDemo: ({ bootstrapServers, credentials }) =>
       startDemo({
         bootstrap: bootstrapServers.join(','),
         runtime: runtimeWith(credentials),
-        schemaRegistry: host.schemaRegistry,
+        schemaRegistry: host.registryEndpoint,
         onError: (message) => logger.warn('demo', { message }),
       }),
   })
@@ -128,7 +128,8 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
     localBootstrapServers: () => host.bootstrapServers,
     localAccess: () => host.adminAccess,
     masking,
-    localSchemaRegistry: () => host.schemaRegistry,
+    localSchemaRegistry: () => host.registryEndpoint,
+    localSecurityFolder: () => host.securityFolder,
     recordActivity: (entry) => activity.record(entry),
   })
   resources.defer(() => connections.dispose())

@@ -29,6 +29,11 @@ export class HttpRequest {
     this.#maxBodyBytes = options.maxBodyBytes
   }
 
+  /** The connection of the client. */
+  get socket(): http.IncomingMessage['socket'] {
+    return this.#message.socket
+  }
+
   /** Returns the decoded value of the path parameter `{name}`. */
   param(name: string): string {
     const value = this.#params.get(name)

@@ -5,7 +5,9 @@
  */
 import { timingSafeEqual } from 'node:crypto'
 import http from 'node:http'
+import https from 'node:https'
 import type { AddressInfo, Socket } from 'node:net'
+import type { SecureContextOptions } from 'node:tls'
 import { describeError, type Logger } from '../base/logger.ts'
 import { MIB } from '../base/units.ts'
 import { HttpError } from './http-error.ts'
@@ -16,6 +18,7 @@ import { type HttpRoute, matchRoute } from './http-routes.ts'
 const LOOPBACK_HOST = '127.0.0.1'
 const LOOPBACK_NAMES: ReadonlySet<string> = new Set([LOOPBACK_HOST, 'localhost'])
 
+const HANDSHAKE_TIMEOUT_MS = 30_000
 const DEFAULT_MAX_CONNECTIONS = 64
 const DEFAULT_MAX_BODY_BYTES = MIB
 
@@ -29,6 +32,11 @@ export interface HttpServerOptions {
   readonly logger: Logger
   /** The token that clients send as `Authorization: Bearer …`. If undefined, no token is required. */
   readonly token?: string
+  /**
+   * Serves HTTPS, and asks clients for an optional certificate. Called for each connection; it returns the same object until the
+   * certificates change.
+   */
+  readonly certificates?: (() => SecureContextOptions) | undefined
   /** Headers of every response. */
   readonly headers?: Readonly<Record<string, string>>
   /** Maximum number of open connections. Default: 64. Further connections are closed. */
@@ -51,7 +59,9 @@ export interface HttpServer {
 /** Opens the port. Rejects with the error of the operating system when the port cannot be opened. */
 export async function openHttpServer(options: HttpServerOptions): Promise<HttpServer> {
   const { logger, upgrade } = options
-  const server = http.createServer((message, response) => void respond(message, response, options))
+  const server =
+    options.certificates === undefined ? http.createServer() : createHttpsServer(options.certificates)
+  server.on('request', (message, response) => void respond(message, response, options))
   server.maxConnections = options.maxConnections ?? DEFAULT_MAX_CONNECTIONS
   const sockets = new Set<Socket>()
   server.on('connection', (socket: Socket) => {
@@ -91,6 +101,21 @@ export async function openHttpServer(options: HttpServerOptions): Promise<HttpSe
         for (const socket of sockets) socket.destroy()
       }),
   }
+}
+
+function createHttpsServer(certificates: () => SecureContextOptions): http.Server {
+  let current = certificates()
+  const server = https.createServer({
+    ...current,
+    requestCert: true,
+    rejectUnauthorized: false,
+    handshakeTimeout: HANDSHAKE_TIMEOUT_MS,
+  })
+  return server.prependListener('connection', () => {
+    const latest = certificates()
+    if (latest !== current) server.setSecureContext(latest)
+    current = latest
+  })
 }
 
 async function respond(

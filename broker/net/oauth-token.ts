@@ -1,7 +1,10 @@
 /** Requests an access token with client credentials (RFC 6749, section 4.4), as KIP-768 describes it. */
+
+import type { Clock } from '../base/clock.ts'
 import { describeError } from '../base/logger.ts'
-import { NetworkError } from '../base/network.ts'
+import { type Network, NetworkError } from '../base/network.ts'
 import { SECOND_MS } from '../base/units.ts'
+import { basicAuthorization, HttpClient, type HttpEndpoint, type HttpResponse } from '../http/http-client.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 
 const REQUEST_TIMEOUT_MS = 10 * SECOND_MS
@@ -25,6 +28,12 @@ export interface OauthClient {
   readonly scope: string
 }
 
+/** The network, the proxy and the certificates for requests to the token endpoint. */
+export interface TokenRoute extends Pick<HttpEndpoint, 'tls' | 'proxy'> {
+  readonly network: Network
+  readonly clock: Clock
+}
+
 interface CachedToken {
   readonly token: string
   readonly renewAtMs: number
@@ -39,12 +48,12 @@ const tokens = new Map<string, CachedToken>()
  */
 export async function requestOauthToken(
   client: OauthClient,
-  { nowMs }: { readonly nowMs: number },
+  { nowMs, route }: { readonly nowMs: number; readonly route: TokenRoute },
 ): Promise<string> {
-  const key = JSON.stringify(client)
+  const key = JSON.stringify([client, route.proxy])
   const cached = tokens.get(key)
   if (cached !== undefined && nowMs < cached.renewAtMs) return cached.token
-  const { token, lifetimeSeconds } = await request(client)
+  const { token, lifetimeSeconds } = await request(client, route)
   tokens.delete(key)
   tokens.set(key, { token, renewAtMs: nowMs + lifetimeSeconds * SECOND_MS * USED_SHARE })
   const [oldest] = tokens.keys()
@@ -52,31 +61,33 @@ export async function requestOauthToken(
   return token
 }
 
-async function request(client: OauthClient): Promise<{ token: string; lifetimeSeconds: number }> {
+async function request(
+  client: OauthClient,
+  { tls, proxy, ...runtime }: TokenRoute,
+): Promise<{ token: string; lifetimeSeconds: number }> {
   const { tokenUrl, clientId, clientSecret, scope } = client
-  const credentials = [clientId, clientSecret].map(encodeURIComponent).join(':')
-  let response: Response
-  let text: string
+  const authorization = basicAuthorization(encodeURIComponent(clientId), encodeURIComponent(clientSecret))
+  let response: HttpResponse
   try {
-    response = await fetch(tokenUrl, {
+    response = await new HttpClient(runtime, { tls, proxy, url: tokenUrl, authorization }).send({
       method: 'POST',
       headers: {
         accept: 'application/json',
-        authorization: `Basic ${Buffer.from(credentials).toString('base64')}`,
+        connection: 'close',
         'content-type': 'application/x-www-form-urlencoded',
       },
-      body: new URLSearchParams({ grant_type: 'client_credentials', ...(scope === '' ? {} : { scope }) }),
+      body: String(
+        new URLSearchParams({ grant_type: 'client_credentials', ...(scope === '' ? {} : { scope }) }),
+      ),
       signal: AbortSignal.timeout(REQUEST_TIMEOUT_MS),
     })
-    text = await response.text()
   } catch (error) {
-    const cause = error instanceof Error && error.cause !== undefined ? error.cause : error
-    const message = `The token endpoint ${tokenUrl} is not reachable: ${describeError(cause)}`
+    const message = `The token endpoint ${tokenUrl} is not reachable: ${describeError(error)}. Check its URL (sasl.oauthbearer.token.endpoint.url)`
     throw new NetworkError('OTHER', message, { cause: error })
   }
-  const reply = parse(text)
+  const reply = parse(response.text)
   const token = reply['access_token']
-  if (response.ok && typeof token === 'string') {
+  if (response.isOk && typeof token === 'string') {
     return { token, lifetimeSeconds: Number(reply['expires_in'] ?? 0) || 0 }
   }
   const reason = reply['error_description'] ?? reply['error'] ?? `HTTP status ${response.status}`

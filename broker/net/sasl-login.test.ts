@@ -2,12 +2,18 @@ import { createServer } from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { NetworkError } from '../base/network.ts'
+import { tcpNetwork } from '../node/node-network.ts'
+import { systemClock } from '../node/system-clock.ts'
 import { plainMechanism } from '../security/sasl/plain.ts'
 import { createScramCredential, type ScramName, scramMechanism } from '../security/sasl/scram.ts'
 import { signAwsToken } from './aws-token.ts'
 import { type SaslLogin, startExchange } from './sasl-login.ts'
 
-const CONTEXT = { host: 'broker', nowMs: Date.UTC(2026, 11, 24, 10) }
+const CONTEXT = {
+  host: 'broker',
+  route: { network: tcpNetwork, clock: systemClock },
+  nowMs: Date.UTC(2026, 11, 24, 10),
+}
 
 describe('SCRAM', () => {
   const credentials = { username: 'anna, b=c', password: 'pass word ü' }
@@ -85,13 +91,14 @@ describe('OAUTHBEARER', () => {
   const login = (clientSecret: string): SaslLogin => ({
     mechanism: 'OAUTHBEARER',
     client: { tokenUrl, clientId: 'orders', clientSecret, scope: 'kafka read' },
+    extensions: ['logicalCluster=lkc-1'],
   })
 
   it('requests a token with client credentials, and uses it for later connections', async () => {
     reply = { status: 200, body: JSON.stringify({ access_token: 'abc', expires_in: 60 }) }
     const first = await startExchange(login('s:1'), CONTEXT).next()
     const second = await startExchange(login('s:1'), CONTEXT).next()
-    expect(String(first.value)).toBe('n,,\x01auth=Bearer abc\x01\x01')
+    expect(String(first.value)).toBe('n,,\x01auth=Bearer abc\x01logicalCluster=lkc-1\x01\x01')
     expect(second).toEqual(first)
     expect(requests).toEqual([
       {

@@ -7,7 +7,7 @@ import { promisify } from 'node:util'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { type AwsCredentials, signAwsToken } from './aws-token.ts'
 import { kerberosExchange } from './kerberos.ts'
-import { type OauthClient, requestOauthToken } from './oauth-token.ts'
+import { type OauthClient, requestOauthToken, type TokenRoute } from './oauth-token.ts'
 
 /** The hash functions of the SCRAM mechanisms. */
 const SCRAM_HASHES = { 'SCRAM-SHA-256': 'sha256', 'SCRAM-SHA-512': 'sha512' } as const
@@ -28,7 +28,12 @@ export type SaslLogin =
       readonly isToken?: boolean
     }
   | { readonly mechanism: 'GSSAPI'; readonly serviceName: string }
-  | { readonly mechanism: 'OAUTHBEARER'; readonly client: OauthClient }
+  | {
+      readonly mechanism: 'OAUTHBEARER'
+      readonly client: OauthClient
+      /** SASL extensions as `name=value` (KIP-342). */
+      readonly extensions?: readonly string[]
+    }
   | { readonly mechanism: 'AWS_MSK_IAM'; readonly credentials: AwsCredentials }
 
 /**
@@ -45,7 +50,7 @@ export function mechanismName({ mechanism }: SaslLogin): string {
 /** Starts an authentication. It throws KafkaError SASL_AUTHENTICATION_FAILED. */
 export function startExchange(
   login: SaslLogin,
-  context: { readonly nowMs: number; readonly host: string },
+  context: { readonly nowMs: number; readonly host: string; readonly route: TokenRoute },
 ): SaslExchange {
   switch (login.mechanism) {
     case 'PLAIN':
@@ -56,7 +61,7 @@ export function startExchange(
     case 'GSSAPI':
       return kerberosExchange({ ...login, host: context.host })
     case 'OAUTHBEARER':
-      return oauthBearer(() => requestOauthToken(login.client, context))
+      return oauthBearer(() => requestOauthToken(login.client, context), login.extensions)
     case 'AWS_MSK_IAM':
       return oauthBearer(async () => signAwsToken(login.credentials, context))
   }
@@ -66,8 +71,13 @@ async function* plain({ username, password }: { readonly username: string; reado
   yield Buffer.from(`\0${username}\0${password}`)
 }
 
-async function* oauthBearer(tokenOf: () => Promise<string>): SaslExchange {
-  const error = yield Buffer.from(`n,,\x01auth=Bearer ${await tokenOf()}\x01\x01`)
+async function* oauthBearer(
+  tokenOf: () => Promise<string>,
+  extensions: readonly string[] = [],
+): SaslExchange {
+  const error = yield Buffer.from(
+    ['n,,', `auth=Bearer ${await tokenOf()}`, ...extensions, '\x01'].join('\x01'),
+  )
   // The broker describes a rejected token in JSON. It ends the authentication after this answer.
   if (error.length > 0) yield Buffer.from('\x01')
 }

@@ -16,6 +16,7 @@ import { saslAuthenticate } from '../wire/generated/sasl-authenticate.ts'
 import { saslHandshake } from '../wire/generated/sasl-handshake.ts'
 import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
 import { ClientConnection } from './client-connection.ts'
+import type { TokenRoute } from './oauth-token.ts'
 import { parseAddress } from './parse-address.ts'
 import { mechanismName, type SaslLogin, startExchange } from './sasl-login.ts'
 
@@ -56,6 +57,7 @@ export function securedNetwork(
           clock,
           timeoutMs,
           host: options.host,
+          route: { network, clock, tls: tls ?? undefined, proxy: proxy ?? undefined },
         })
       } catch (error) {
         authenticated.destroy()
@@ -93,7 +95,14 @@ async function authenticate(
     clock,
     timeoutMs,
     host,
-  }: { readonly host: string; readonly sasl: SaslLogin; readonly clock: Clock; readonly timeoutMs: number },
+    route,
+  }: {
+    readonly route: TokenRoute
+    readonly host: string
+    readonly sasl: SaslLogin
+    readonly clock: Clock
+    readonly timeoutMs: number
+  },
 ): Promise<number | null> {
   const client = await ClientConnection.open(
     { clock, network: { connect: () => Promise.resolve(connection), listen: unusedListen } },
@@ -108,7 +117,7 @@ async function authenticate(
     const message = `The broker supports ${handshake.mechanisms.join(', ') || 'no mechanism'}`
     throw new KafkaError(errorNameOf(handshake.errorCode), message)
   }
-  const exchange = startExchange(sasl, { nowMs: clock.nowMs(), host })
+  const exchange = startExchange(sasl, { nowMs: clock.nowMs(), host, route })
   let lifetimeMs = 0
   let step = await exchange.next()
   while (step.done !== true) {

@@ -43,6 +43,7 @@ export function prepareSecurity(options: {
   const password = passwords.admin
   files.write('truststore.p12', toTrustStore(authority.certificate, password))
   files.write('admin.p12', toKeyStore(admin, authority.certificate, password))
+  files.write('kcat.conf', kcatConfig(options.protocol, password, folder))
   const client = { username: ADMIN, password, authority: authority.certificate, ...admin }
   return {
     client: {
@@ -143,6 +144,18 @@ function clientProperties(protocol: SecurityProtocol, password: string, folder: 
     ...(protocol === 'SASL_PLAINTEXT'
       ? []
       : ['ssl.truststore.type=PEM', `ssl.truststore.location=${file('ca.pem')}`]),
+    '',
+  ].join('\n')
+}
+
+/** The settings for librdkafka, for `kcat -F`. */
+function kcatConfig(protocol: SecurityProtocol, password: string, folder: string): string {
+  return [
+    `security.protocol=${protocol}`,
+    `ssl.ca.location=${path.join(folder, 'ca.pem')}`,
+    ...(protocol === 'SSL'
+      ? ['certificate', 'key'].map((part) => `ssl.${part}.location=${path.join(folder, 'admin.pem')}`)
+      : ['sasl.mechanism=SCRAM-SHA-512', `sasl.username=${ADMIN}`, `sasl.password=${password}`]),
     '',
   ].join('\n')
 }

@@ -5,6 +5,7 @@ import { runWorker } from '../cluster/run-worker.ts'
 import { runtimeWith } from '../internal-access.ts'
 import type { ClientAccess } from '../net/secured-network.ts'
 import { openRegistry } from '../registry/open-registry.ts'
+import { type RegistrySecuritySettings, registrySecurity } from './registry-security.ts'
 import { systemClock } from './system-clock.ts'
 
 /** The data with which the thread starts. */
@@ -12,12 +13,15 @@ export interface RegistryWorkerData {
   readonly bootstrapServers: readonly string[]
   /** Null for a cluster without security. */
   readonly credentials: ClientAccess | null
+  /** Missing for a cluster without security. */
+  readonly security?: RegistrySecuritySettings
   readonly port: number | null
 }
 
 await runWorker<RegistryWorkerData>(async (data, port) => {
   const registry = await openRegistry({
     ...data,
+    security: data.security && registrySecurity(data.security),
     runtime: runtimeWith(data.credentials),
     logger: createLogger({
       source: 'schema registry',

@@ -49,7 +49,7 @@ export function createTlsAcceptor(
 }
 
 /** The key and certificates for `node:tls`. @throws NetworkError TLS if the key or a certificate is invalid. */
-function secureContextOptions(identity: TlsIdentity): tls.SecureContextOptions {
+export function secureContextOptions(identity: TlsIdentity): tls.SecureContextOptions {
   const { pem, pkcs12, password, trusted } = identity
   const options = {
     minVersion: 'TLSv1.2' as const,

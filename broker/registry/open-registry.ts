@@ -8,6 +8,7 @@ import { type HttpServer, openHttpServer } from '../http/http-server.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { Registry } from './registry.ts'
 import { errorBody, RegistryError } from './registry-error.ts'
+import { RegistryGuard, type RegistrySecurity } from './registry-guard.ts'
 import { registryRoutes } from './registry-routes.ts'
 import { SchemaLog } from './schema-log.ts'
 
@@ -27,6 +28,8 @@ export interface RegistryOptions {
   readonly port: number | null
   readonly runtime: KafkaClientOptions['runtime']
   readonly logger: Logger
+  /** Default: no TLS, and everybody may do everything. */
+  readonly security?: RegistrySecurity | undefined
 }
 
 export interface OpenRegistry {
@@ -38,13 +41,20 @@ export interface OpenRegistry {
  * Resolves when the registry accepts requests. It connects to the cluster at the first request, and creates its topic at the
  * first write. Rejects with the system's error if the port is in use.
  */
-export async function openRegistry({ port, logger, ...options }: RegistryOptions): Promise<OpenRegistry> {
+export async function openRegistry({
+  port,
+  logger,
+  security,
+  ...options
+}: RegistryOptions): Promise<OpenRegistry> {
   const log = new SchemaLog({ ...options, logger })
+  const guard = security && new RegistryGuard(security, () => log.acls(), options.runtime.clock)
   const routes = registryRoutes(new Registry(log)).map(
     (route): HttpRoute => ({
       ...route,
       handle: async (request) => {
         try {
+          await guard?.check(route, request)
           await log.load()
           return await route.handle(request)
         } catch (error) {
@@ -61,6 +71,7 @@ export async function openRegistry({ port, logger, ...options }: RegistryOptions
     openHttpServer({
       port: tried,
       routes,
+      certificates: security?.certificates,
       origins: 'none',
       logger,
       errorBody,

@@ -2,6 +2,7 @@
 import { HttpError } from '../http/http-error.ts'
 
 const STATUS = {
+  40301: 403,
   40401: 404,
   40402: 404,
   40403: 404,

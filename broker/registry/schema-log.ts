@@ -8,6 +8,7 @@ import { describeError, type Logger } from '../base/logger.ts'
 import { MIB } from '../base/units.ts'
 import { KafkaClient, type KafkaClientOptions } from '../client/index.ts'
 import type { TransactionalProducer } from '../client/producer/producer-types.ts'
+import type { Acl } from '../security/acl.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { decodeChange, encodeChange, type RegistryChange } from './registry-record.ts'
 import { RegistryState } from './registry-state.ts'
@@ -74,6 +75,11 @@ export class SchemaLog {
     await this.#producer?.close().catch(() => {}) // the cluster may have stopped before
     await this.#reading
     await this.#client.close()
+  }
+
+  /** Returns the ACLs of the cluster. Rejects with KafkaError. */
+  acls(): Promise<readonly Acl[]> {
+    return this.#client.admin.describeAcls()
   }
 
   /** Returns null if the cluster has no id. */

@@ -40,7 +40,7 @@ test('secures the local cluster, keeps its records, and masks them', { tag: '@el
   await goTo(page, 'Local cluster')
   await page.getByRole('switch', { name: 'Secure this cluster' }).click()
   await button(page, 'Restart cluster').click()
-  await expect(page.getByRole('dialog')).toContainText('security.protocol=SASL_SSL', {
+  await expect(page.getByRole('dialog')).toContainText('kcat.conf', {
     timeout: scaledMs(60_000),
   })
   await saveScreenshot(page, 'security-client')
@@ -93,6 +93,8 @@ test('imports ACLs, and shows them in the matrix and on the page of a topic', as
   await page.getByRole('tab', { name: 'Lag' }).click()
   await expect(page.getByRole('grid')).toContainText('clicks') // the demo also runs on a secured cluster
   await saveScreenshot(page, 'security-group')
+  await goTo(page, 'Schemas')
+  await expect(page.getByRole('main')).toContainText('payments-value')
 })
 
 test('shows which quota applies to a client', async ({ loupe: { page } }) => {
@@ -122,6 +124,7 @@ test('stages a user', async ({ loupe: { page } }) => {
   await field(page, 'Name').fill('billing')
   await field(page, 'Password').fill(USER_PASSWORD)
   await confirm(page, 'Stage for later')
+  await saveScreenshot(page, 'security-staged')
   await page.getByRole('button', { name: 'Apply 1' }).click()
   await expect(page.getByRole('grid', { name: 'Users' })).toContainText('billing')
   await saveScreenshot(page, 'security-users')
@@ -202,13 +205,13 @@ test('keeps secrets out of the files and the page', async ({
   const passwordFile = files.find((file) => path.basename(file) === 'passwords') ?? ''
   const secrets = [USER_PASSWORD, ...fs.readFileSync(passwordFile, 'utf8').split('\n')]
   const hasSecret = (content: Buffer | string) => secrets.some((secret) => content.includes(secret))
-  // The cluster creates these two files for its clients. Only the owner can read them.
+  // The cluster creates these files for its clients. Only the owner can read them.
   expect(
     files
       .filter((file) => hasSecret(readIfPresent(file)))
       .map((file) => path.basename(file))
       .sort(),
-  ).toEqual(['client.properties', 'passwords'])
+  ).toEqual(['client.properties', 'kcat.conf', 'passwords'])
   // The reload removes the passwords that this test has typed. The services must not send them back.
   await page.reload()
   await button(page, 'Edit Shop').click()

@@ -28,7 +28,6 @@ beforeAll(async () => {
       { name: 'PASSWORD', protocol: 'SASL_PLAINTEXT' },
     ],
     configs: { 'sasl.enabled.mechanisms': 'PLAIN,SCRAM-SHA-256,SCRAM-SHA-512,OAUTHBEARER' },
-    schemaRegistry: true,
     logLevel: 'info',
   })
 })
@@ -231,17 +230,6 @@ describe('clients with wrong settings', () => {
     const written = await kcat([...kcatArguments('SSL', null), '-P', '-t', topic], 'x\n')
     expect(written).toMatchObject({ code: 0 })
     for (const socket of idle) socket.destroy()
-  })
-})
-
-describe('the schema registry', () => {
-  it('uses the internal listener', async () => {
-    const response = await fetch(`${cluster.schemaRegistry}/subjects/a/versions`, {
-      method: 'POST',
-      headers: { 'content-type': 'application/json' },
-      body: JSON.stringify({ schema: '"string"' }),
-    })
-    expect(await response.json()).toMatchObject({ id: 1 })
   })
 })
 

@@ -140,7 +140,7 @@ describe('changes of ACLs', () => {
     const [preview] = await changes.preview({ connectionId: admin, changes: [creation] }, context())
     expect(preview).toMatchObject({ before: null, after: 'Allow', problem: null })
     expect(preview?.command.replace(cluster.bootstrap, 'HOST')).toBe(
-      'kafka-acls.sh --bootstrap-server HOST --add --allow-principal User:ANONYMOUS --allow-host 10.0.0.4 ' +
+      'kafka-acls.sh --bootstrap-server HOST --command-config ./client.properties --add --allow-principal User:ANONYMOUS --allow-host 10.0.0.4 ' +
         '--operation DescribeConfigs --topic orders --resource-pattern-type prefixed',
     )
     const [created] = await apply(creation)

@@ -5,11 +5,12 @@
 
 import { type ClientAccess, type KafkaClient, KafkaError } from '#broker'
 import { describeError } from '#broker/base/logger'
-import { NetworkError, type TlsIdentity } from '#broker/base/network'
+import { NetworkError } from '#broker/base/network'
+import type { HttpEndpoint } from '#broker/http/http-client'
 import type { ClusterChange } from '#contract/changes'
 import { AppError, type AppErrorCode } from '#contract/errors'
 import { type MaskingRules } from '#contract/settings'
-import { shellCommand } from '#contract/shell-command'
+import { commandConfigOf, shellCommand } from '#contract/shell-command'
 import type { ConnectionId } from '#contract/values'
 import { asSentence } from './sentence.ts'
 
@@ -29,18 +30,11 @@ export interface ClusterAddress {
   /** TLS, SASL and proxy of the connection; null without them. */
   readonly access: ClientAccess | null
   /** Null without a registry. */
-  readonly schemaRegistry: RegistryAddress | null
+  readonly schemaRegistry: HttpEndpoint | null
+  /** The result of `securityFolderOf`, for the commands that the app shows. */
+  readonly securityFolder?: string | undefined
   /** Present while masking is on. Apply it with `Masker` to every record that is shown or exported. */
   readonly masking?: MaskingRules | undefined
-}
-
-/** How to connect to a schema registry. */
-export interface RegistryAddress {
-  readonly url: string
-  /** The value of the header `Authorization`; null without authentication. */
-  readonly authorization: string | null
-  /** The client certificate, and certificates to trust in addition to the public authorities. */
-  readonly tls?: TlsIdentity
 }
 
 /** An entry of the activity log. */
@@ -117,10 +111,16 @@ export async function makeChange<T>(
 
 /** Returns a command of Kafka's tools for a POSIX shell: the tool, the bootstrap servers, and the other arguments. */
 export function kafkaCommand(
-  { bootstrapServers }: Pick<ClusterAddress, 'bootstrapServers'>,
+  { bootstrapServers, securityFolder }: Pick<ClusterAddress, 'bootstrapServers' | 'securityFolder'>,
   [tool = '', ...args]: readonly string[],
 ): string {
-  return shellCommand([tool, '--bootstrap-server', bootstrapServers.join(','), ...args])
+  return shellCommand([
+    tool,
+    '--bootstrap-server',
+    bootstrapServers.join(','),
+    ...commandConfigOf(securityFolder),
+    ...args,
+  ])
 }
 
 const CODES: Readonly<Record<string, AppErrorCode>> = {

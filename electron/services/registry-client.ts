@@ -1,20 +1,17 @@
 /** A client for the REST API of Confluent's schema registry, which other registries also implement. */
 
 import { z } from 'zod'
+import { systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
+import { HttpClient, type HttpEndpoint, type HttpResponse } from '#broker/http/http-client'
 import { qualifyReferences } from '#broker/registry/subject-name'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import type { SchemaKey } from '#broker/serde/schema-frame'
 import { AppError, type AppErrorCode } from '#contract/errors'
-import type { RegistryAddress } from './cluster-access.ts'
-import { fetchWithCertificates } from './fetch-with-certificates.ts'
 import { asSentence } from './sentence.ts'
 
 /** Default timeout of one request. */
 const REQUEST_TIMEOUT_MS = 10_000
-
-/** Maximum size of a response in characters. */
-const MAX_RESPONSE_CHARACTERS = 64 * 1_024 * 1_024
 
 /** Maximum number of schemas in the cache. The schema of an id never changes. */
 const MAX_CACHED_SCHEMAS = 5_000
@@ -50,15 +47,13 @@ export interface RegistryRequest {
 
 export class RegistryClient {
   readonly #url: string
-  readonly #authorization: string | null
-  readonly #tls: RegistryAddress['tls']
+  readonly #http: HttpClient
   readonly #timeoutMs: number
   readonly #schemas = new Map<SchemaKey, Promise<SchemaText>>()
 
-  constructor({ url, authorization, tls }: RegistryAddress, { timeoutMs = REQUEST_TIMEOUT_MS } = {}) {
-    this.#url = url.replace(/\/+$/, '')
-    this.#authorization = authorization
-    this.#tls = tls
+  constructor(endpoint: HttpEndpoint, { timeoutMs = REQUEST_TIMEOUT_MS } = {}) {
+    this.#url = endpoint.url
+    this.#http = new HttpClient(systemRuntime, endpoint)
     this.#timeoutMs = timeoutMs
   }
 
@@ -70,31 +65,23 @@ export class RegistryClient {
   async request<Reply extends z.ZodType>(reply: Reply, request: RegistryRequest): Promise<z.output<Reply>> {
     const { method = 'GET', path, body, signal } = request
     const limit = AbortSignal.timeout(this.#timeoutMs)
-    let response: Pick<Response, 'ok' | 'status' | 'text'>
-    let text: string
+    let response: HttpResponse
     try {
-      const url = `${this.#url}/${path}`
-      const options = {
+      response = await this.#http.send({
         method,
+        path,
         headers: {
           accept: 'application/vnd.schemaregistry.v1+json, application/json',
           'content-type': 'application/vnd.schemaregistry.v1+json',
-          ...(this.#authorization === null ? {} : { authorization: this.#authorization }),
         },
         signal: signal === undefined ? limit : AbortSignal.any([signal, limit]),
         ...(body === undefined ? {} : { body: JSON.stringify(body) }),
-      }
-      response = await (this.#tls === undefined
-        ? fetch(url, options)
-        : fetchWithCertificates(url, options, this.#tls))
-      text = await response.text()
+      })
     } catch (error) {
       throw unreachable(this.#url, error, limit.aborted ? this.#timeoutMs : null)
     }
-    if (text.length > MAX_RESPONSE_CHARACTERS)
-      throw new AppError('broker-error', `The response of the schema registry at ${this.#url} is too large.`)
-    const value = parseJson(text)
-    if (!response.ok) throw refused(response.status, value)
+    const value = parseJson(response.text)
+    if (!response.isOk) throw refused(response.status, value)
     const checked = reply.safeParse(value)
     if (checked.success) return checked.data
     throw new AppError(
@@ -156,8 +143,7 @@ function parseJson(text: string): unknown {
 
 /** `timeoutMs` is null if the request failed before its timeout. */
 function unreachable(url: string, error: unknown, timeoutMs: number | null): AppError {
-  const cause = error instanceof Error && error.cause !== undefined ? error.cause : error
-  const reason = timeoutMs === null ? describeError(cause) : `no response within ${timeoutMs / 1_000} s`
+  const reason = timeoutMs === null ? describeError(error) : `no response within ${timeoutMs / 1_000} s`
   const advice = /certificate/i.test(reason)
     ? ' Check “Trusted certificates” and “Client certificate” of the connection.'
     : ''
@@ -171,7 +157,6 @@ function unreachable(url: string, error: unknown, timeoutMs: number | null): App
 /** The `AppError` for each HTTP status of the registry. */
 const CODES: Readonly<Record<number, AppErrorCode>> = {
   401: 'not-connected',
-  403: 'not-connected',
   404: 'not-found',
   409: 'invalid-input',
   422: 'invalid-input',
@@ -183,5 +168,10 @@ function refused(status: number, value: unknown): AppError {
     ? asSentence(reply.data.message)
     : `The schema registry returned HTTP status ${status}.`
   const detail = { registryError: reply.data?.error_code ?? status }
-  return new AppError(CODES[status] ?? 'broker-error', message, { detail, isRetriable: status >= 500 })
+  const advice =
+    status === 401 ? ' Check “Registry user name” and “Registry password or token” of the connection.' : ''
+  return new AppError(CODES[status] ?? 'broker-error', message + advice, {
+    detail,
+    isRetriable: status >= 500,
+  })
 }

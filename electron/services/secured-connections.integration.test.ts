@@ -2,14 +2,22 @@
 
 import { once } from 'node:events'
 import fs from 'node:fs'
+import http from 'node:http'
 import https from 'node:https'
-import type { AddressInfo } from 'node:net'
+import net, { type AddressInfo } from 'node:net'
 import os from 'node:os'
 import path from 'node:path'
+import { pipeline } from 'node:stream'
+import { UnsecuredJWT } from 'jose'
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest'
+import { z } from 'zod'
 import { systemRuntime } from '#broker'
+import { describeError } from '#broker/base/logger'
+import { parseAddress } from '#broker/net/parse-address'
 import { createAuthority, createCertificate } from '#broker/security/certificates'
 import { type RunningCluster, startCluster } from '#broker/start-cluster'
+import { aclOf } from '#broker/testing/access-table'
+import { PATIENCE_MS } from '#broker/testing/time-limits'
 import {
   type ConnectionSecrets,
   type ConnectionSecurity,
@@ -20,9 +28,10 @@ import { AUTOMATIC_FORMATS, type ScanInput } from '#contract/messages'
 import { ConnectionId } from '#contract/values'
 import { connectionsIn } from '../testing/connections-fixture.ts'
 import { NO_SSH_SERVER, useSshServer } from '../testing/ssh-server.ts'
+import { kafkaCommand } from './cluster-access.ts'
 import { registryAddressOf } from './connections/client-access.ts'
 import { createRecordsService } from './messages/records-service.ts'
-import { RegistryClient } from './registry-client.ts'
+import { RegistryClient, type RegistryRequest } from './registry-client.ts'
 
 const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-secured-'))
 const connections = connectionsIn(dataDirectory)
@@ -40,7 +49,11 @@ beforeAll(async () => {
       { name: 'CERTIFICATE', protocol: 'SSL' },
       { name: 'OPEN', protocol: 'PLAINTEXT' },
     ],
-    configs: { 'ssl.client.auth': 'requested', 'audit.log.enable': 'true' },
+    configs: {
+      'ssl.client.auth': 'requested',
+      'audit.log.enable': 'true',
+      'sasl.enabled.mechanisms': 'PLAIN,SCRAM-SHA-256,SCRAM-SHA-512,OAUTHBEARER',
+    },
     schemaRegistry: true,
   })
   if (cluster.client === undefined) throw new TypeError('the cluster is secured')
@@ -63,7 +76,12 @@ const scram = (): ConnectionSecurity => ({
 
 async function save(
   name: string,
-  change: { security: ConnectionSecurity; secrets: ConnectionSecrets; bootstrapServers?: string },
+  change: {
+    security: ConnectionSecurity
+    secrets: ConnectionSecrets
+    bootstrapServers?: string
+    schemaRegistry?: string
+  },
 ): Promise<ConnectionId> {
   const saved = await connections.service.save(
     {
@@ -99,9 +117,15 @@ describe('a connection to a secured cluster', () => {
   })
 
   it('keeps its password on disk only in encrypted form, and never returns it', async () => {
-    const id = await save('secret', { security: scram(), secrets: { password: client.password } })
+    const id = await save('secret', {
+      security: { ...scram(), proxy: `http://me:${client.password}@proxy:1` },
+      schemaRegistry: `https://me:${client.password}@registry`,
+      secrets: { password: client.password },
+    })
     const profiles = await connections.service.list({}, context())
-    expect(profiles.find((profile) => profile.id === id)).toMatchObject({ savedSecrets: ['password'] })
+    expect(profiles.find((profile) => profile.id === id)).toMatchObject({
+      savedSecrets: expect.arrayContaining(['password', 'proxyPassword', 'registryPassword']),
+    })
     expect(JSON.stringify(profiles)).not.toContain(client.password)
     for (const name of fs.readdirSync(dataDirectory)) {
       expect(fs.readFileSync(file(name), 'utf8'), name).not.toContain(client.password)
@@ -113,7 +137,8 @@ describe('a connection to a secured cluster', () => {
     ['an unknown authority', { trustStore: '' }, null, /does not trust.*ssl\.truststore\.location/],
     ['a missing trust store', { trustStore: '/no/ca.pem' }, null, /\/no\/ca\.pem does not exist/],
     ['a protocol without TLS', { protocol: 'SASL_PLAINTEXT' }, null, /may not use SASL, or require TLS/],
-    ['a missing user name', { username: '' }, null, /has no user name/],
+    ['a missing user name', { username: '' }, null, /Fill in “User name”/],
+    ['a device as the trust store', { trustStore: os.devNull }, null, /is not a PEM/],
   ] as const)('reports %s', async (name, change, password, expected) => {
     const security = { ...scram(), ...change }
     const secrets = { password: password ?? client.password }
@@ -141,7 +166,14 @@ describe('the connection test', () => {
   const stepsOf = async (security: ConnectionSecurity, password: string) => {
     const steps: Pick<TestStep, 'step' | 'outcome' | 'detail'>[] = []
     const settings = { bootstrapServers: cluster.bootstrap, schemaRegistry: cluster.schemaRegistry ?? null }
-    const test = connections.service.test({ ...settings, security, secrets: { password } }, context())
+    const test = connections.service.test(
+      {
+        ...settings,
+        security: { ...security, registryUsername: client.username },
+        secrets: { password, registryPassword: client.password },
+      },
+      context(),
+    )
     for await (const step of test) steps.push(step)
     return steps
   }
@@ -208,20 +240,76 @@ it('exports connections, and imports them with their passwords only with the pas
   ).toEqual([])
 })
 
-it('sends the client certificate and the token to a schema registry', async () => {
-  const pem = fs.readFileSync(path.join(path.dirname(client.propertiesFile), 'broker.pem'))
-  const server = https.createServer(
-    { key: pem, cert: pem, ca: client.authority, requestCert: true },
-    ({ headers }, response) => response.end(JSON.stringify([{ subject: headers.authorization, version: 1 }])),
+it('adds the client settings to shown commands', async () => {
+  const address = connections.address(await saveAdmin('commands'))
+  expect(kafkaCommand(address, ['kafka-acls.sh', '--list'])).toContain(
+    '--command-config ./client.properties --list',
   )
-  const url = `https://${await listen(server)}`
-  const read = (security: ConnectionSecurity, secrets: ConnectionSecrets) =>
-    new RegistryClient(registryAddressOf(url, security, secrets)).versionsOf(1)
-  expect(
-    await read(scram(), { clientKey: client.key + client.certificate, registryPassword: 'token' }),
-  ).toMatchObject([{ subject: 'Bearer token' }])
-  await expect(read(scram(), {})).rejects.toThrow('is not reachable')
-  await expect(read(NO_CONNECTION_SECURITY, {})).rejects.toThrow('Trusted certificates')
+})
+
+const tokenOf = (user: string, expiry = '1h') =>
+  new UnsecuredJWT().setSubject(user).setExpirationTime(expiry).encode()
+
+const registryWith = (security: Partial<ConnectionSecurity>, secrets: ConnectionSecrets) =>
+  new RegistryClient(registryAddressOf(cluster.schemaRegistry ?? '', { ...scram(), ...security }, secrets), {
+    timeoutMs: PATIENCE_MS,
+  })
+
+/** Returns `ok`, or the message of the error. */
+const outcomeOf = (registry: RegistryClient, request: RegistryRequest = { path: 'subjects' }) =>
+  registry.request(z.unknown(), request).then(() => 'ok', describeError)
+
+describe('the schema registry of a secured cluster', () => {
+  it('accepts only the passwords, tokens and certificates of the cluster', async () => {
+    fs.writeFileSync(file('service.cert'), client.certificate)
+    fs.writeFileSync(file('service.key'), client.key)
+    const stranger = createAuthority('admin', Date.now())
+    for (const [security, secrets, outcome] of [
+      [{ registryUsername: 'admin' }, { registryPassword: client.password }, /^ok$/],
+      [{}, { registryPassword: tokenOf('admin') }, /^ok$/],
+      [{ keyStore: file('service.cert'), keyFile: file('service.key') }, {}, /^ok$/],
+      [{}, {}, /requires a password.*Registry user name/],
+      [{ registryUsername: 'admin' }, { registryPassword: 'wrong' }, /does not accept/],
+      [{}, { registryPassword: tokenOf('admin', '-1h') }, /does not accept/],
+      [{}, { clientKey: stranger.key + stranger.certificate }, /trusted client certificate/],
+      [{ trustStore: '' }, {}, /Trusted certificates/],
+    ] as const)
+      expect(await outcomeOf(registryWith(security, secrets))).toMatch(outcome)
+  })
+
+  it('applies the ACLs of its topic', async () => {
+    const { admin } = connections.client(await saveAdmin('registry'))
+    await admin.setScramPassword({ user: 'reader', password: 'a:b', mechanism: 'SCRAM-SHA-256' })
+    const registry = registryWith({ registryUsername: 'reader' }, { registryPassword: 'a:b' })
+    const post = (target: string) =>
+      outcomeOf(registry, { method: 'POST', path: target, body: { schema: '"int"' } })
+    await expect.poll(() => outcomeOf(registry)).toContain('User:reader needs the permission Read')
+    await admin.createAcls([aclOf('User:reader', ['READ', 'TOPIC', '_schemas'])])
+    await expect.poll(() => post('subjects/a')).toContain('not found')
+    expect(await post('contexts/.x/subjects/compatibility/versions')).toContain('permission Write')
+    expect(await outcomeOf(registry, { method: 'DELETE', path: 'subjects/a' })).toContain('permission Write')
+    await admin.createAcls([aclOf('User:reader', ['WRITE', 'TOPIC', '_schemas'])])
+    await expect.poll(() => post('subjects/a/versions')).toBe('ok')
+  })
+})
+
+it('reaches the token endpoint and the registry through the proxy', async () => {
+  const targets: string[] = []
+  const server = http.createServer((_, response) =>
+    response.end(JSON.stringify({ access_token: tokenOf('admin') })),
+  )
+  server.on('connect', ({ url = '' }, socket) => {
+    targets.push(url)
+    socket.write('HTTP/1.1 200 OK\r\n\r\n')
+    pipeline(socket, net.connect(parseAddress(url === 'login.invalid:80' ? address : url)), socket, () => {})
+  })
+  const address = await listen(server)
+  const proxy = `http://${address}`
+  const registry = registryWith({ proxy }, { registryPassword: tokenOf('admin') })
+  expect(await outcomeOf(registry)).toBe('ok')
+  expect(targets.map((target) => `https://${target}`)).toEqual([cluster.schemaRegistry])
+  const id = await saveAdmin('proxy', { proxy, mechanism: 'OAUTHBEARER', tokenUrl: 'http://login.invalid' })
+  expect((await describeBy(id)).brokers).toHaveLength(1)
 })
 
 function recordsOf(connectionId: ConnectionId, topic: string) {
@@ -303,6 +391,9 @@ it('reaches the brokers through an SSH server, and explains why it cannot', asyn
   const id = await saveAdmin('ssh', { proxy: 'ssh://bastion' })
   await produce(id, 'tunnelled', 'x'.repeat(400_000))
   expect((await recordsOf(id, 'tunnelled').first()).value.sizeBytes).toBe(400_000)
+  expect(
+    await outcomeOf(registryWith({ proxy: 'ssh://bastion' }, { registryPassword: tokenOf('admin') })),
+  ).toBe('ok')
   const plain = await save('ssh without TLS', {
     bootstrapServers: cluster.listeners['OPEN'] ?? '',
     security: { ...NO_CONNECTION_SECURITY, proxy: 'ssh://bastion' },
@@ -359,7 +450,7 @@ it.each([
 })
 
 /** Returns the address. The server stops at the end of the test. */
-async function listen(server: https.Server): Promise<string> {
+async function listen(server: net.Server): Promise<string> {
   await once(server.listen(0, '127.0.0.1'), 'listening')
   onTestFinished(() => void server.close())
   return `127.0.0.1:${(server.address() as AddressInfo).port}` // the server uses TCP

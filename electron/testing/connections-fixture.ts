@@ -25,6 +25,7 @@ export function connectionsIn(dataDirectory: string, recordActivity: RecordActiv
     logger: silentLogger,
     localBootstrapServers: () => '',
     localSchemaRegistry: () => null,
+    localSecurityFolder: () => undefined,
     localAccess: () => null,
     masking: () => undefined,
     recordActivity,

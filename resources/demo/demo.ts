@@ -7,6 +7,7 @@ import { delay } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
 import { SeededRandom } from '#broker/base/random'
 import { MIB } from '#broker/base/units'
+import type { HttpEndpoint } from '#broker/http/http-client'
 import { runConsumers } from './consumers.ts'
 import { CUSTOMER_COUNT, Shop, type ShopRecord } from './shop.ts'
 import { openShopEncoder, type ShopEncoder } from './shop-schemas.ts'
@@ -72,8 +73,8 @@ export function startDemo(options: {
   readonly bootstrap: string
   /** The runtime of the Kafka client. Default: without authentication. */
   readonly runtime?: KafkaClientOptions['runtime']
-  /** URL of the schema registry. Without a registry (null), all records are JSON. */
-  readonly schemaRegistry: string | null
+  /** Without a schema registry (null), all records are JSON. */
+  readonly schemaRegistry: HttpEndpoint | null
   readonly onError: (message: string) => void
 }): Demo {
   const stopped = new AbortController()

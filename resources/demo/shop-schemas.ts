@@ -1,4 +1,7 @@
 /** The schemas of the shop. Some producers still use the first version of the payments. */
+
+import { systemRuntime } from '#broker'
+import { HttpClient, type HttpEndpoint } from '#broker/http/http-client'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
@@ -80,25 +83,34 @@ export type ShopSchema = keyof typeof SHOP_SCHEMAS
 export type ShopEncoder = (text: string, schema: ShopSchema) => Buffer
 
 /** Registers the schemas. Without a registry, all values are JSON. Rejects if the registry refuses a schema. */
-export async function openShopEncoder(registryUrl: string | null, signal: AbortSignal): Promise<ShopEncoder> {
-  if (registryUrl === null) return (text) => Buffer.from(text)
+export async function openShopEncoder(
+  registry: HttpEndpoint | null,
+  signal: AbortSignal,
+): Promise<ShopEncoder> {
+  if (registry === null) return (text) => Buffer.from(text)
+  const http = new HttpClient(systemRuntime, registry)
   const encoders = new Map<string, (text: string) => Buffer>()
-  for (const [name, { subject, ...schema }] of Object.entries(SHOP_SCHEMAS)) {
-    const id = await register(`${registryUrl}/subjects/${subject}/versions`, schema, signal)
+  for (const [name, schema] of Object.entries(SHOP_SCHEMAS)) {
+    const id = await register(http, schema, signal)
     const codec = openSchemaCodec(schema)
     encoders.set(name, (text) => withSchemaFrame(id, codec.encode(text)))
   }
   return (text, schema) => encoders.get(schema)?.(text) ?? Buffer.from(text)
 }
 
-async function register(url: string, { type, text }: SchemaText, signal: AbortSignal): Promise<number> {
-  const response = await fetch(url, {
+async function register(
+  http: HttpClient,
+  { subject, type, text }: (typeof SHOP_SCHEMAS)[ShopSchema],
+  signal: AbortSignal,
+): Promise<number> {
+  const response = await http.send({
+    path: `subjects/${subject}/versions`,
     method: 'POST',
     headers: { 'content-type': 'application/vnd.schemaregistry.v1+json' },
     body: JSON.stringify({ schemaType: type, schema: text }),
     signal,
   })
-  const reply: unknown = await response.json()
+  const reply: unknown = JSON.parse(response.text)
   const id: unknown = Reflect.get(Object(reply), 'id')
   if (typeof id === 'number') return id
   throw new TypeError(`The schema registry refused a schema of the demo: ${JSON.stringify(reply)}`)

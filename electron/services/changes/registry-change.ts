@@ -64,5 +64,18 @@ export function curlCommand(
 ): string {
   const url = `${(address.schemaRegistry?.url ?? '').replace(/\/+$/, '')}/${path}`
   const data = body === undefined ? [] : ['-H', 'Content-Type: application/json', '-d', JSON.stringify(body)]
-  return shellCommand(['curl', '-X', method, ...data, url])
+  return shellCommand(['curl', '-X', method, ...curlCredentials(address), ...data, url])
+}
+
+/** The command contains no secret: curl asks for the password. */
+function curlCredentials({ schemaRegistry, securityFolder = '.' }: ChangeContext['address']): string[] {
+  const [scheme, credentials = ''] = schemaRegistry?.authorization?.split(' ') ?? []
+  const [username = ''] = Buffer.from(credentials, 'base64').toString().split(':')
+  const { trusted, pem, pkcs12 } = schemaRegistry?.tls ?? {}
+  return [
+    ...(scheme === 'Basic' ? ['--user', username] : []),
+    ...(scheme === 'Bearer' ? ['--oauth2-bearer', 'TOKEN'] : []),
+    ...(trusted === undefined ? [] : ['--cacert', `${securityFolder}/ca.pem`]),
+    ...((pem ?? pkcs12) === undefined ? [] : ['--cert', `${securityFolder}/client.pem`]),
+  ]
 }

@@ -1,11 +1,15 @@
 /** Converts the settings of a connection to the settings of a Kafka client. */
 import fs from 'node:fs'
+import os from 'node:os'
 import type { ClientAccess, SaslLogin } from '#broker'
 import type { ProxyServer, TlsClientOptions } from '#broker/base/network'
+import { MIB } from '#broker/base/units'
+import { basicAuthorization, type HttpEndpoint } from '#broker/http/http-client'
 import { KeyStoreError, type KeyStoreFile, readKeyStore, readTrustStore } from '#broker/security/key-store'
-import type { ConnectionSecrets, ConnectionSecurity } from '#contract/connections'
+import { type ConnectionSecrets, type ConnectionSecurity, LOGIN_LABELS } from '#contract/connections'
 import { AppError } from '#contract/errors'
-import { type RegistryAddress } from '../cluster-access.ts'
+
+const MAX_STORE_BYTES = 16 * MIB
 
 /** Null for a connection without TLS, SASL, proxy and other addresses. @throws AppError invalid-input with the reason. */
 export function clientAccessOf(
@@ -34,8 +38,12 @@ export function registryAddressOf(
   url: string,
   security: ConnectionSecurity,
   secrets: ConnectionSecrets,
-): RegistryAddress {
-  const address = { url, authorization: registryAuthorizationOf(security, secrets) }
+): HttpEndpoint {
+  const address = {
+    url,
+    authorization: registryAuthorizationOf(security, secrets),
+    proxy: proxyOf(security, secrets) ?? undefined,
+  }
   return hasRegistryTls(url, security, secrets) ? { ...address, tls: tlsOf(security, secrets) } : address
 }
 
@@ -44,8 +52,7 @@ function registryAuthorizationOf(
   { registryUsername }: ConnectionSecurity,
   { registryPassword = '' }: ConnectionSecrets,
 ): string | null {
-  if (registryUsername !== '')
-    return `Basic ${Buffer.from(`${registryUsername}:${registryPassword}`).toString('base64')}`
+  if (registryUsername !== '') return basicAuthorization(registryUsername, registryPassword)
   return registryPassword === '' ? null : `Bearer ${registryPassword}`
 }
 
@@ -53,16 +60,25 @@ function loginOf(security: ConnectionSecurity, secrets: ConnectionSecrets): Sasl
   const { mechanism, username, tokenUrl, scope, region } = security
   const { password = '', sessionToken = '' } = secrets
   if (mechanism === 'GSSAPI') return { mechanism, serviceName: security.serviceName || 'kafka' }
-  if (username === '') throw missing(mechanism === 'OAUTHBEARER' ? 'client id' : 'user name', 'username')
-  if (password === '') throw missing('password', 'password')
+  const [userLabel, passwordLabel] = LOGIN_LABELS[mechanism]
+  if (username === '') throw missing(userLabel, 'username')
+  if (password === '') throw missing(passwordLabel, 'password')
   switch (mechanism) {
     case 'PLAIN':
     case 'SCRAM-SHA-256':
     case 'SCRAM-SHA-512':
       return { mechanism, username, password }
     case 'OAUTHBEARER':
-      if (tokenUrl === '') throw missing('URL that issues tokens', 'tokenUrl')
-      return { mechanism, client: { tokenUrl, clientId: username, clientSecret: password, scope } }
+      if (tokenUrl === '') throw missing('Token endpoint URL', 'tokenUrl')
+      return {
+        mechanism,
+        client: { tokenUrl, clientId: username, clientSecret: password, scope },
+        extensions:
+          security.extensions
+            ?.split(',')
+            .map((pair) => pair.trim())
+            .filter(Boolean) ?? [],
+      }
     case 'AWS_MSK_IAM':
       if (region === '') throw missing('AWS region', 'region')
       return {
@@ -73,17 +89,23 @@ function loginOf(security: ConnectionSecurity, secrets: ConnectionSecrets): Sasl
 }
 
 function tlsOf(security: ConnectionSecurity, secrets: ConnectionSecrets): TlsClientOptions {
-  const { trustStore, keyStore, checksHostName } = security
+  const { trustStore, keyStore, keyFile = '', checksHostName } = security
   const { trustStorePassword = '', keyStorePassword = '', keyPassword = '', clientKey = '' } = secrets
   const trusted =
     trustStore === ''
       ? {}
       : { trusted: read('trust store', trustStore, trustStorePassword, (file) => readTrustStore(file)) }
-  const keySource = clientKey === '' ? keyStore : clientKey
+  const keySource = keyStore || clientKey
+  const key =
+    keyFile === '' || keyStore === ''
+      ? []
+      : read('key file', keyFile, '', ({ bytes }) => [Buffer.from('\n'), bytes])
   const identity =
     keySource === ''
       ? {}
-      : read('key store', keySource, keyStorePassword, (file) => readKeyStore(file, keyPassword))
+      : read('key store', keySource, keyStorePassword, (file) =>
+          readKeyStore({ ...file, bytes: Buffer.concat([file.bytes, ...key]) }, keyPassword),
+        )
   return { ...identity, ...trusted, checksHostName }
 }
 
@@ -97,16 +119,25 @@ function read<Result>(
   const isText = source.includes('-----BEGIN ')
   const name = isText ? `The text of the ${label}` : `The ${label} ${source}`
   try {
-    return parse({ bytes: isText ? Buffer.from(source) : fs.readFileSync(source), password })
+    return parse({ bytes: isText ? Buffer.from(source) : readFile(source), password })
   } catch (error) {
     const reason = error instanceof KeyStoreError ? error.message : readFailure(error)
     throw new AppError('invalid-input', `${name} ${reason}.`, { cause: error })
   }
 }
 
+function readFile(source: string): Buffer {
+  const file = source.trim().replace(/^~(?=[\\/])/, os.homedir())
+  const stats = fs.statSync(file)
+  // Reading a device or a pipe would block the app.
+  if (!stats.isFile() || stats.size > MAX_STORE_BYTES)
+    throw new KeyStoreError('is not a PEM, PKCS #12 or JKS file')
+  return fs.readFileSync(file)
+}
+
 function readFailure(error: unknown): string {
   const code = error instanceof Error && 'code' in error ? error.code : null
-  if (code === 'ENOENT') return 'does not exist on the machine of the app'
+  if (code === 'ENOENT') return 'does not exist on the machine of the app. Enter its full path'
   return code === 'EACCES' ? 'cannot be read by the app' : 'cannot be read'
 }
 
@@ -126,6 +157,6 @@ function proxyOf(
   }
 }
 
-function missing(what: string, path: string): AppError {
-  return new AppError('invalid-input', `The connection has no ${what}.`, { detail: { path } })
+function missing(label: string, path: string): AppError {
+  return new AppError('invalid-input', `Fill in “${label}” of the connection.`, { detail: { path } })
 }

@@ -1,6 +1,5 @@
 /** Duplicates, exports and imports connections. The service writes the file, so that the page never receives secrets. */
 import fs from 'node:fs/promises'
-import path from 'node:path'
 import { isDeepStrictEqual } from 'node:util'
 import { describeError } from '#broker/base/logger'
 import type { AppServices } from '#contract'
@@ -44,12 +43,15 @@ export function connectionTransfer({
       })
       const text = await encodeConnections(remote().map(toPortable), passphrase)
       try {
-        await fs.mkdir(path.dirname(filePath), { recursive: true })
         await fs.writeFile(filePath, text, { mode: 0o600 })
       } catch (error) {
-        throw new AppError('invalid-input', `The file cannot be written: ${describeError(error)}`, {
-          cause: error,
-        })
+        throw new AppError(
+          'invalid-input',
+          `The file cannot be written: ${describeError(error)}. Enter a folder that exists and is writable.`,
+          {
+            cause: error,
+          },
+        )
       }
       return { filePath }
     },

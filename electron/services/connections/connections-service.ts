@@ -7,6 +7,7 @@ import { randomUUID } from 'node:crypto'
 import { type ClientAccess, KafkaClient, type KafkaClientOptions, KafkaError, securedNetwork } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
+import type { HttpEndpoint } from '#broker/http/http-client'
 import type { AppServices } from '#contract'
 import {
   type ConnectionInput,
@@ -14,23 +15,19 @@ import {
   type ConnectionState,
   NO_CONNECTION_SECURITY,
   SecretName,
+  securityFolderOf,
 } from '#contract/connections'
 import { AppError } from '#contract/errors'
 import { type MaskingRules } from '#contract/settings'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { MAX_PROFILES, type ProfileStore } from '../../store/profile-store.ts'
 import { type SecretStore, withChanges } from '../../store/secret-store.ts'
-import type {
-  ClusterAccess,
-  ClusterAddress,
-  GuardedChange,
-  RecordActivity,
-  RegistryAddress,
-} from '../cluster-access.ts'
+import type { ClusterAccess, ClusterAddress, GuardedChange, RecordActivity } from '../cluster-access.ts'
 import { watchEvents } from '../watch.ts'
 import { clientAccessOf, registryAddressOf } from './client-access.ts'
 import { connectionTransfer } from './connection-transfer.ts'
 import { type BrokerAddress, diagnoseBrokers } from './diagnose-brokers.ts'
+import { separateSecrets } from './separate-secrets.ts'
 import { testConnection } from './test-connection.ts'
 
 /** Interval of the checks of a connection in use. */
@@ -52,7 +49,7 @@ interface OpenClient {
   readonly bootstrapServers: string
   readonly access: ClientAccess | null
   /** Cached, because it contains the content of key stores. */
-  registry?: RegistryAddress
+  registry?: HttpEndpoint
   /** The brokers in the last response. */
   brokers: readonly BrokerAddress[]
   lastUsedMs: number
@@ -69,8 +66,10 @@ export interface ConnectionsOptions {
   readonly logger: Logger
   /** Address of the local cluster; empty while it is stopped. */
   readonly localBootstrapServers: () => string
-  /** URL of the local cluster's schema registry; null while it is not running. */
-  readonly localSchemaRegistry: () => string | null
+  /** The schema registry of the local cluster; null while it is not running. */
+  readonly localSchemaRegistry: () => HttpEndpoint | null
+  /** The folder with the client settings of the local cluster; undefined without security. */
+  readonly localSecurityFolder: () => string | undefined
   /** The credentials for the local cluster; null without security. */
   readonly localAccess: () => ClientAccess | null
   /** Undefined while masking is off. */
@@ -103,7 +102,8 @@ export class Connections implements ClusterAccess {
         save: (input) => this.#save(input),
       }),
       remove: async ({ connectionId }) => this.#remove(connectionId),
-      test: ({ id, secrets, ...settings }, { signal }) => {
+      test: (input, { signal }) => {
+        const { id, secrets, ...settings } = separateSecrets(input)
         const saved = id === undefined ? {} : this.#options.secrets.get(id)
         const { runtime } = this.#options
         return testConnection({ ...settings, secrets: withChanges(saved, secrets), runtime, signal })
@@ -166,16 +166,22 @@ export class Connections implements ClusterAccess {
 
   address(connectionId: ConnectionId): ClusterAddress {
     this.client(connectionId) // this also starts the periodic checks of the connection
-    const { schemaRegistry: url, security, ...profile } = this.#profile(connectionId)
-    const openClient = this.#openClients.get(connectionId)
-    if (openClient !== undefined && url !== null && openClient.registry?.url !== url)
-      openClient.registry = registryAddressOf(url, security, this.#options.secrets.get(connectionId))
+    const profile = this.#profile(connectionId)
     return {
       bootstrapServers: serversOf(profile),
-      access: openClient?.access ?? null,
-      schemaRegistry: url === null ? null : (openClient?.registry ?? null),
+      access: this.#openClients.get(connectionId)?.access ?? null,
+      schemaRegistry: this.#registryOf(profile),
+      securityFolder: securityFolderOf(profile),
       masking: this.#options.masking(),
     }
+  }
+
+  #registryOf({ id, schemaRegistry: url, security }: ConnectionProfile): HttpEndpoint | null {
+    if (id === LOCAL_CONNECTION_ID) return this.#options.localSchemaRegistry()
+    const openClient = this.#openClients.get(id)
+    if (openClient === undefined || url === null) return null
+    openClient.registry ??= registryAddressOf(url, security, this.#options.secrets.get(id))
+    return openClient.registry
   }
 
   guard(change: GuardedChange): void {
@@ -248,7 +254,8 @@ export class Connections implements ClusterAccess {
       color: 0,
       environment: 'development',
       guard: 'open',
-      schemaRegistry: this.#options.localSchemaRegistry(),
+      schemaRegistry: this.#options.localSchemaRegistry()?.url ?? null,
+      securityFolder: this.#options.localSecurityFolder(),
       security: NO_CONNECTION_SECURITY,
       savedSecrets: [],
     }
@@ -277,7 +284,8 @@ export class Connections implements ClusterAccess {
     return access === null ? runtime : { ...runtime, network: securedNetwork(runtime, access) }
   }
 
-  async #save({ secrets, ...input }: ConnectionInput): Promise<ConnectionProfile> {
+  async #save(typed: ConnectionInput): Promise<ConnectionProfile> {
+    const { secrets, ...input } = separateSecrets(typed)
     const { profiles } = this.#options
     if (input.id === LOCAL_CONNECTION_ID)
       throw new AppError(

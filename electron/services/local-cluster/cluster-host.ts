@@ -2,6 +2,8 @@
  * The local cluster of the app. Opens the data directory at the first start, starts and stops the cluster, runs the
  * demo, and notifies listeners about changes.
  */
+
+import path from 'node:path'
 import {
   type ClientAccess,
   DataDirectoryError,
@@ -42,7 +44,7 @@ export interface ClusterHostOptions {
   readonly brokerCount: () => number
   readonly startDemo: (access: InternalAccess) => RunningDemo
   /** Starts the schema registry of the cluster. Default: no registry. */
-  readonly startRegistry?: (access: InternalAccess) => Promise<RunningRegistry>
+  readonly startRegistry?: (cluster: LocalCluster) => Promise<RunningRegistry>
   readonly isDemoEnabled: boolean
   /** Whether the cluster starts with TLS, SASL and ACLs. Default: false. */
   readonly isSecured?: boolean
@@ -109,6 +111,17 @@ export class ClusterHost {
   /** URL of the schema registry; null while it is not running. */
   get schemaRegistry(): string | null {
     return this.#registry?.url ?? null
+  }
+
+  /** The schema registry with the credentials of `admin`; null while it is not running. */
+  get registryEndpoint(): RunningRegistry['endpoint'] | null {
+    return this.#registry?.endpoint ?? null
+  }
+
+  /** The folder with the client settings; undefined without security. */
+  get securityFolder(): string | undefined {
+    const file = this.#cluster?.options.client?.propertiesFile
+    return file === undefined ? undefined : path.dirname(file)
   }
 
   /** The credentials of `admin`; null without security. PLAIN also works after the SCRAM user was changed or deleted. */
@@ -295,7 +308,7 @@ export class ClusterHost {
     const { startRegistry, logger } = this.#options
     if (this.#registry !== null || startRegistry === undefined) return
     try {
-      this.#registry = await startRegistry(internalAccessTo(cluster))
+      this.#registry = await startRegistry(cluster)
     } catch (error) {
       logger.error('the schema registry did not start', { error: describeError(error) })
     }

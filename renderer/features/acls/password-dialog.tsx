@@ -9,17 +9,21 @@ import { TextField } from '../../ui/text-field.tsx'
 export interface PasswordDialogProps {
   /** Null adds a user. */
   readonly user: ScramUser | null
+  /** The existing users. */
+  readonly users: readonly ScramUser[]
   readonly onClose: () => void
 }
 
 /** Adds a user, or changes the password of a user. */
-export function PasswordDialog({ user, onClose }: PasswordDialogProps) {
+export function PasswordDialog({ user, users, onClose }: PasswordDialogProps) {
   const [typedName, setTypedName] = useState('')
   const [mechanism, setMechanism] = useState<ScramMechanism>(user?.mechanisms[0] ?? 'SCRAM-SHA-512')
   const [password, setPassword] = useState('')
   const name = user?.name ?? typedName.trim()
   const title = user === null ? 'Add user' : 'Change password'
-  const problem = name === '' ? 'Enter a name.' : password === '' ? 'Enter a password.' : null
+  const isTaken = user === null && users.some((existing) => existing.name === name)
+  const missing = name === '' ? 'Enter a name.' : password === '' ? 'Enter a password.' : null
+  const problem = isTaken ? `${name} exists already. Select “Change password” in its menu.` : missing
   return (
     <ChangeDialog
       title={title}
@@ -41,6 +45,7 @@ export function PasswordDialog({ user, onClose }: PasswordDialogProps) {
       ) : (
         <p className="secondary">
           Clients of <span className="mono">{name}</span> need the new password the next time they connect.
+          You cannot undo this, because Kafka does not return passwords.
         </p>
       )}
       <SelectField

@@ -114,7 +114,9 @@ export function UserList({ acls, isAdding, onAdded }: UserListProps) {
           },
         ]}
       />
-      {changed !== null && <PasswordDialog user={changed} onClose={() => setChanged(null)} />}
+      {changed !== null && (
+        <PasswordDialog user={changed} users={users.data ?? []} onClose={() => setChanged(null)} />
+      )}
       {deleted !== null && (
         <ChangeDialog
           title="Delete user"
@@ -124,11 +126,11 @@ export function UserList({ acls, isAdding, onAdded }: UserListProps) {
         >
           <p className="secondary">
             Clients of <span className="mono">{deleted}</span> can no longer connect. The ACLs of the user
-            remain. Loupe cannot restore the password.
+            remain. You cannot undo this, because Kafka does not return passwords.
           </p>
         </ChangeDialog>
       )}
-      {isAdding && <PasswordDialog user={null} onClose={onAdded} />}
+      {isAdding && <PasswordDialog user={null} users={users.data ?? []} onClose={onAdded} />}
     </>
   )
 }

@@ -1,6 +1,7 @@
 import {
   type ConnectionSecrets,
   type ConnectionSecurity,
+  LOGIN_LABELS,
   SaslMechanism,
   type SecretName,
   SecurityProtocol,
@@ -12,19 +13,8 @@ import type { ConnectionDraft, DraftProblems } from './connection-form.ts'
 const PROTOCOL_LABELS: Readonly<Record<SecurityProtocol, string>> = {
   PLAINTEXT: 'None (PLAINTEXT)',
   SSL: 'TLS (SSL)',
-  SASL_PLAINTEXT: 'Password without TLS (SASL_PLAINTEXT)',
-  SASL_SSL: 'Password with TLS (SASL_SSL)',
-}
-
-/** The labels of the user name and the password for each mechanism. */
-const LOGIN_LABELS: Readonly<
-  Record<Exclude<SaslMechanism, 'GSSAPI'>, readonly [user: string, password: string]>
-> = {
-  PLAIN: ['User name', 'Password'],
-  'SCRAM-SHA-256': ['User name', 'Password'],
-  'SCRAM-SHA-512': ['User name', 'Password'],
-  OAUTHBEARER: ['Client ID', 'Client secret'],
-  AWS_MSK_IAM: ['Access key ID', 'Secret access key'],
+  SASL_PLAINTEXT: 'Login without TLS (SASL_PLAINTEXT)',
+  SASL_SSL: 'Login with TLS (SASL_SSL)',
 }
 
 export interface SecurityFieldsProps {
@@ -71,7 +61,7 @@ function LoginFields(props: FieldGroupProps) {
         onChange={(next) => change({ mechanism: next })}
       />
       {mechanism === 'OAUTHBEARER' && (
-        <div className="form-columns">
+        <>
           <TextField
             label="Token endpoint URL"
             value={tokenUrl}
@@ -80,8 +70,24 @@ function LoginFields(props: FieldGroupProps) {
             error={problems.tokenUrl}
             isData
           />
-          <TextField label="Scope" value={scope} onChange={(value) => change({ scope: value })} isData />
-        </div>
+          <div className="form-columns">
+            <TextField
+              label="Scope"
+              placeholder="None"
+              value={scope}
+              onChange={(value) => change({ scope: value })}
+              isData
+            />
+            <TextField
+              label="Extensions"
+              placeholder="name=value"
+              value={draft.security.extensions ?? ''}
+              onChange={(extensions) => change({ extensions })}
+              error={problems.extensions}
+              isData
+            />
+          </div>
+        </>
       )}
       {mechanism === 'AWS_MSK_IAM' && (
         <div className="form-columns">
@@ -122,7 +128,8 @@ function LoginFields(props: FieldGroupProps) {
 
 function TlsFields(props: FieldGroupProps) {
   const { draft, problems, change } = props
-  const { trustStore, keyStore, checksHostName } = draft.security
+  const { trustStore, keyStore, keyFile = '', checksHostName } = draft.security
+  const hasPastedKey = 'clientKey' in draft.secrets || props.savedSecrets.includes('clientKey')
   return (
     <>
       <div className="form-columns">
@@ -135,20 +142,30 @@ function TlsFields(props: FieldGroupProps) {
           error={problems.trustStore}
           isData
         />
-        <SecretField {...props} name="trustStorePassword" label="Password of this file" />
+        <SecretField {...props} name="trustStorePassword" label="Trust store password" />
       </div>
       <div className="form-columns">
         <TextField
           label="Client certificate"
           value={keyStore}
           onChange={(value) => change({ keyStore: value })}
-          placeholder="None"
-          help="Path of a file with the key and the certificate"
+          placeholder={hasPastedKey ? 'Pasted certificate' : 'None'}
+          help="Path of a PEM, PKCS #12 or JKS file"
           error={problems.keyStore}
           isData
         />
-        <SecretField {...props} name="keyStorePassword" label="Password of this file" />
+        <SecretField {...props} name="keyStorePassword" label="Key store password" />
       </div>
+      {keyStore !== '' && (
+        <TextField
+          label="Client key"
+          value={keyFile}
+          onChange={(value) => change({ keyFile: value })}
+          placeholder="In the file of the certificate"
+          error={problems.keyFile}
+          isData
+        />
+      )}
       <Switch
         isChecked={checksHostName}
         onChange={(isChecked) => change({ checksHostName: isChecked })}

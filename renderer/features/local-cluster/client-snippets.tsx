@@ -37,6 +37,7 @@ export function ClientSnippets({
           <span className="muted">Schema registry</span>
           <span className="mono">{schemaRegistry}</span>
           <CopyButton isSmall text={schemaRegistry} what="URL of the schema registry" />
+          {securityFolder !== null && <span className="muted">Same user, password and CA</span>}
         </p>
       )}
       {securityFolder !== null && (

@@ -15,11 +15,8 @@ export function securedSnippets(servers: string, folder: string): Readonly<Recor
     .map((server) => `"${server}"`)
     .join(', ')
   return {
-    kcat: `${passwordCommand(folder)}
-kcat -b ${servers} -L \\
-  -X security.protocol=SASL_SSL -X sasl.mechanism=SCRAM-SHA-512 \\
-  -X sasl.username=admin -X sasl.password="$KAFKA_PASSWORD" \\
-  ${shellCommand(['-X', `ssl.ca.location=${folder}/ca.pem`])}`,
+    kcat: `kcat -b ${servers} -L \\
+  ${shellCommand(['-F', `${folder}/kcat.conf`])}`,
     cli: `kafka-topics.sh --bootstrap-server ${servers} --list \\
   ${shellCommand(['--command-config', properties])}`,
     java: `var config = new Properties();

@@ -1,6 +1,7 @@
 /** A record as text for the clipboard. */
 import type { Payload, RecordDetail } from '#contract/messages'
 import type { TextPayload, TextRecord } from '#contract/record-text'
+import { shellCommand } from '#contract/shell-command'
 
 /** The whole record for `recordAsJson` and `recordAsCsv`. */
 export function textRecordOf(record: RecordDetail): TextRecord {
@@ -16,14 +17,12 @@ export function textRecordOf(record: RecordDetail): TextRecord {
 export function kcatCommand(
   bootstrapServers: string,
   { topic, partition, offset }: Pick<RecordDetail, 'topic' | 'partition' | 'offset'>,
+  securityFolder?: string,
 ): string {
-  return `kcat -C -b ${shellWord(bootstrapServers)} -t ${shellWord(topic)} -p ${partition} -o ${offset} -c 1`
+  const settings = securityFolder === undefined ? [] : ['-F', `${securityFolder}/kcat.conf`]
+  return `${shellCommand(['kcat', '-C', '-b', bootstrapServers, ...settings, '-t', topic])} -p ${partition} -o ${offset} -c 1`
 }
 
 function textPayloadOf({ kind, text, base64 }: Payload): TextPayload {
   return { kind, text: text ?? base64 ?? '' }
-}
-
-function shellWord(text: string): string {
-  return /^[\w.,:/@-]+$/.test(text) ? text : `'${text.replaceAll("'", `'\\''`)}'`
 }

@@ -1,5 +1,6 @@
 import { useQueryClient } from '@tanstack/react-query'
 import { useCallback } from 'react'
+import { securityFolderOf } from '#contract/connections'
 import type { PayloadFormats, RecordPreview } from '#contract/messages'
 import { recordAsCsv, recordAsJson } from '#contract/record-text'
 import { useClient } from '../../bridge/client-context.tsx'
@@ -20,11 +21,12 @@ export function useCopyAs(
   const queries = useQueryClient()
   const { id, profile } = useConnection()
   const bootstrapServers = profile?.bootstrapServers ?? ''
+  const securityFolder = securityFolderOf(profile)
   return useCallback(
     ({ topicId, partition, offset }, format) => {
       const address = { topic, topicId, partition, offset, formats }
       if (format === 'kcat') {
-        void copyText(kcatCommand(bootstrapServers, address))
+        void copyText(kcatCommand(bootstrapServers, address, securityFolder))
         return
       }
       void queries
@@ -33,6 +35,6 @@ export function useCopyAs(
         // The inspector shows why the record cannot be read.
         .catch(() => {})
     },
-    [client, queries, id, bootstrapServers, topic, formats],
+    [client, queries, id, bootstrapServers, securityFolder, topic, formats],
   )
 }

@@ -1,3 +1,4 @@
+import { commandConfigOf, shellCommand } from '#contract/shell-command'
 import { rawValue } from '../../domain/config-table/config-text.ts'
 import { plural } from '../../lib/format-number.ts'
 import { checkTopicName } from './topic-name.ts'
@@ -72,9 +73,21 @@ export function configsOf(draft: TopicDraft): Record<string, string> {
 }
 
 /** The equivalent kafka-topics.sh command. */
-export function cliOf(draft: TopicDraft, bootstrapServers: string): string {
-  const configs = Object.entries(configsOf(draft)).map(([name, value]) => ` --config ${name}=${value}`)
-  return `kafka-topics.sh --bootstrap-server ${bootstrapServers.split(',')[0] ?? ''} --create --topic ${draft.name || '<name>'} --partitions ${draft.partitionCount ?? 1} --replication-factor ${draft.replicationFactor ?? 1}${configs.join('')}`
+export function cliOf(draft: TopicDraft, bootstrapServers: string, securityFolder?: string): string {
+  return shellCommand([
+    'kafka-topics.sh',
+    '--bootstrap-server',
+    bootstrapServers.split(',')[0] ?? '',
+    ...commandConfigOf(securityFolder),
+    '--create',
+    '--topic',
+    draft.name || 'NAME',
+    '--partitions',
+    String(draft.partitionCount ?? 1),
+    '--replication-factor',
+    String(draft.replicationFactor ?? 1),
+    ...Object.entries(configsOf(draft)).flatMap(([name, value]) => ['--config', `${name}=${value}`]),
+  ])
 }
 
 function configLines(text: string): readonly string[] {

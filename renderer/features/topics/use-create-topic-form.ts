@@ -1,5 +1,6 @@
 import { useQuery } from '@tanstack/react-query'
 import { useMemo, useState } from 'react'
+import { securityFolderOf } from '#contract/connections'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnection } from '../../domain/connection-context.tsx'
 import { useGuardedAction } from '../../domain/guarded-action.tsx'
@@ -55,7 +56,7 @@ export function useCreateTopicForm(template: TopicTemplate | undefined) {
     problems: wasSubmitted ? problemsOf(draft, brokerCount, existing) : {},
     brokerCount,
     create,
-    cli: cliOf(draft, connection.profile?.bootstrapServers ?? ''),
+    cli: cliOf(draft, connection.profile?.bootstrapServers ?? '', securityFolderOf(connection.profile)),
     change: (part: Partial<TopicDraft>) => {
       if (part.replicationFactor !== undefined) setReplicasTouched(true)
       setTyped((current) => ({ ...current, moreConfigs: draft.moreConfigs, ...part }))

@@ -1,0 +1,224 @@
+/**
+ * An HTTP client for schema registries and token endpoints. Unlike `fetch`, it can use the proxy, the SSH tunnel and the
+ * certificates of a connection.
+ */
+import http from 'node:http'
+import { Duplex } from 'node:stream'
+import tls from 'node:tls'
+import type { Clock } from '../base/clock.ts'
+import {
+  type Network,
+  type NetworkConnection,
+  NetworkError,
+  type ProxyServer,
+  type TlsIdentity,
+} from '../base/network.ts'
+import { MIB, SECOND_MS } from '../base/units.ts'
+
+const CONNECT_TIMEOUT_MS = 15 * SECOND_MS
+/** Shorter than the usual limits of servers, so that the client closes an idle connection first. */
+const IDLE_TIMEOUT_MS = 3 * SECOND_MS
+/** By default, an SSH server rejects more than 10 parallel logins. */
+const MAX_PROXY_CONNECTIONS = 4
+const MAX_CONNECTIONS = 64
+const MAX_RESPONSE_BYTES = 64 * MIB
+const MAX_REDIRECTS = 5
+
+/** How to connect to an HTTP service. Another thread can receive this object. */
+export interface HttpEndpoint {
+  readonly url: string
+  /** The value of the header `Authorization`; null without authentication. */
+  readonly authorization: string | null
+  /** The client certificate, and certificates to trust in addition to the public authorities. */
+  readonly tls?: TlsIdentity | undefined
+  readonly proxy?: ProxyServer | undefined
+}
+
+interface HttpRuntime {
+  readonly network: Network
+  readonly clock: Pick<Clock, 'after'>
+}
+
+interface OutgoingRequest {
+  readonly method: string
+  /** Relative to the URL of the endpoint. Default: this URL. */
+  readonly path?: string
+  readonly headers?: Readonly<Record<string, string>>
+  readonly body?: string | undefined
+  readonly signal: AbortSignal
+}
+
+/** The status and the whole body of a response. */
+export interface HttpResponse {
+  readonly status: number
+  readonly isOk: boolean
+  readonly text: string
+}
+
+/** Returns the value of the header `Authorization` for a user (RFC 7617). */
+export function basicAuthorization(username: string, password: string): string {
+  return `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}`
+}
+
+/** Sends requests to one endpoint. Idle connections close after a few seconds, so the client needs no `close`. */
+export class HttpClient {
+  readonly #runtime: HttpRuntime
+  readonly #endpoint: HttpEndpoint
+  readonly #agent: http.Agent
+
+  constructor(runtime: HttpRuntime, endpoint: HttpEndpoint) {
+    this.#runtime = runtime
+    this.#endpoint = endpoint
+    this.#agent = new EndpointAgent(runtime, endpoint)
+  }
+
+  /** Follows redirects that keep the method. Rejects if the connection fails or the response is larger than 64 MiB. */
+  async send(request: OutgoingRequest): Promise<HttpResponse> {
+    const base = this.#endpoint.url
+    let url = new URL(request.path === undefined ? base : `${base.replace(/\/+$/, '')}/${request.path}`)
+    for (let redirects = 0; ; redirects += 1) {
+      const response = await this.#start(url, request)
+      const text = await readText(response)
+      const { statusCode: status = 0, headers } = response
+      const isRedirect =
+        request.method === 'GET' ? status >= 300 && status < 400 : status === 307 || status === 308
+      if (!isRedirect || headers.location === undefined || redirects === MAX_REDIRECTS)
+        return { status, isOk: status >= 200 && status < 300, text }
+      url = new URL(headers.location, url)
+    }
+  }
+
+  #start(url: URL, { method, headers, body, signal }: OutgoingRequest): Promise<http.IncomingMessage> {
+    const isOwnOrigin = url.origin === new URL(this.#endpoint.url).origin
+    const authorization = isOwnOrigin ? this.#endpoint.authorization : null
+    return new Promise((resolve, reject) => {
+      signal.throwIfAborted()
+      const options = {
+        agent: isOwnOrigin
+          ? this.#agent
+          : new EndpointAgent(this.#runtime, { ...this.#endpoint, url: url.href }),
+        method,
+        path: url.pathname + url.search,
+        headers: {
+          ...headers,
+          host: url.host,
+          'user-agent': 'loupe',
+          ...(authorization === null ? {} : { authorization }),
+        },
+        signal,
+      }
+      // Node reports an abort only after the request has a connection.
+      const onAbort = () => reject(signal.reason)
+      signal.addEventListener('abort', onAbort, { once: true })
+      http
+        .request(options, resolve)
+        .on('error', reject)
+        .on('close', () => signal.removeEventListener('abort', onAbort))
+        .end(body)
+    })
+  }
+}
+
+async function readText(response: AsyncIterable<Buffer>): Promise<string> {
+  const chunks: Buffer[] = []
+  let sizeBytes = 0
+  for await (const chunk of response) {
+    sizeBytes += chunk.length
+    if (sizeBytes > MAX_RESPONSE_BYTES)
+      throw new NetworkError('OTHER', `The response is larger than ${MAX_RESPONSE_BYTES / MIB} MiB`)
+    chunks.push(chunk)
+  }
+  return Buffer.concat(chunks).toString('utf8')
+}
+
+/** The pool of connections to one server. */
+class EndpointAgent extends http.Agent {
+  readonly #connect: () => Promise<NetworkConnection>
+  readonly #clock: HttpRuntime['clock']
+
+  constructor({ network, clock }: HttpRuntime, endpoint: HttpEndpoint) {
+    super({
+      keepAlive: true,
+      maxSockets: endpoint.proxy === undefined ? MAX_CONNECTIONS : MAX_PROXY_CONNECTIONS,
+    })
+    this.#clock = clock
+    this.#connect = () => connect(network, endpoint)
+  }
+
+  override createConnection(): Duplex {
+    return new ConnectionStream(this.#connect())
+  }
+
+  override keepSocketAlive(stream: ConnectionStream): boolean {
+    stream.cancelIdleTimer = this.#clock.after(IDLE_TIMEOUT_MS, () => stream.destroy())
+    return true
+  }
+
+  override reuseSocket(stream: ConnectionStream, request: http.ClientRequest): void {
+    stream.cancelIdleTimer()
+    super.reuseSocket(stream, request)
+  }
+}
+
+async function connect(network: Network, { url, proxy, tls: identity = {} }: HttpEndpoint) {
+  const { protocol, hostname, port } = new URL(url)
+  const hasTls = protocol === 'https:'
+  // A service often has a public certificate although the brokers have a private one.
+  const needsPublicAuthorities = identity.trusted !== undefined && hostname !== '127.0.0.1'
+  const trust = needsPublicAuthorities
+    ? { trusted: [identity.trusted, ...tls.rootCertificates].join('\n') }
+    : {}
+  return network.connect({
+    host: hostname.replace(/^\[|\]$/g, ''),
+    port: Number(port) || (hasTls ? 443 : 80),
+    timeoutMs: CONNECT_TIMEOUT_MS,
+    tls: hasTls ? { ...identity, ...trust, checksHostName: true } : undefined,
+    proxy,
+  })
+}
+
+/** A connection as the stream that `node:http` expects. Writes wait until the connection is open. */
+class ConnectionStream extends Duplex {
+  cancelIdleTimer = () => {}
+  readonly #opened: Promise<NetworkConnection | null>
+
+  constructor(opening: Promise<NetworkConnection>) {
+    super({ allowHalfOpen: false })
+    this.#opened = opening.then(
+      (connection) => {
+        connection.handle({
+          onData: (chunk) => this.push(chunk),
+          onDrain: () => {},
+          onClose: (error) => (error === null ? this.push(null) : this.#fail(error)),
+        })
+        return connection
+      },
+      (error: Error) => this.#fail(error),
+    )
+  }
+
+  /** The agent calls this method of a socket. */
+  ref(): void {}
+
+  override _read(): void {}
+
+  override _write(chunk: Buffer, _encoding: string, onFlushed: () => void): void {
+    void this.#opened.then((connection) => connection?.write([chunk], () => onFlushed()))
+  }
+
+  override _final(): void {
+    this.destroy()
+  }
+
+  override _destroy(error: Error | null, done: (error: Error | null) => void): void {
+    void this.#opened.then((connection) => connection?.destroy())
+    done(error)
+  }
+
+  #fail(error: Error): null {
+    // The advice in a TLS error is about brokers, so the original error is more useful.
+    const isTls = error instanceof NetworkError && error.code === 'TLS'
+    this.destroy(isTls && error.cause instanceof Error ? error.cause : error)
+    return null
+  }
+}

@@ -1,0 +1,110 @@
+/** Authenticates clients of the schema registry with the passwords, tokens and certificates that the brokers accept. */
+import tls from 'node:tls'
+import { describeError } from '../base/logger.ts'
+import { NetworkError } from '../base/network.ts'
+import { SECOND_MS } from '../base/units.ts'
+import type { ClientSettings, SecurityProtocol } from '../cluster/node-security.ts'
+import { type BrokerSecuritySettings, securitySettingsFrom } from '../config/security-settings.ts'
+import { HttpError } from '../http/http-error.ts'
+import { isSameSecret } from '../http/http-server.ts'
+import { runtimeWith } from '../internal-access.ts'
+import { parseAddress } from '../net/parse-address.ts'
+import type { ClientAccess } from '../net/secured-network.ts'
+import type { RegistrySecurity } from '../registry/registry-guard.ts'
+import { parsePrincipalMapping } from '../security/principal-mapping.ts'
+import { oauthBearerMechanism } from '../security/sasl/oauthbearer.ts'
+import { KafkaError } from '../wire/kafka-error.ts'
+import { readTlsIdentity, tokenKeysFrom, versionOfFiles } from './security-files.ts'
+import { peerNameOf, secureContextOptions } from './tls-sockets.ts'
+
+const LOGIN_TIMEOUT_MS = 5 * SECOND_MS
+
+/** The security of a cluster, as the thread of the registry receives it. */
+export interface RegistrySecuritySettings {
+  readonly hasTls: boolean
+  readonly admin: ClientSettings
+  /** The listener that checks passwords of SCRAM users. Null if no listener uses SASL. */
+  readonly saslListener: { readonly protocol: SecurityProtocol; readonly servers: string } | null
+  /** The static configs of the brokers. */
+  readonly configs: Readonly<Record<string, string>>
+}
+
+/** Reads the certificates and the keys of tokens. @throws KafkaError INVALID_CONFIG. */
+export function registrySecurity({
+  hasTls,
+  admin,
+  saslListener,
+  configs,
+}: RegistrySecuritySettings): RegistrySecurity {
+  const settings = securitySettingsFrom({
+    static: new Map(Object.entries(configs)),
+    dynamicDefault: new Map(),
+    dynamic: new Map(),
+  })
+  const mapPrincipal = parsePrincipalMapping(settings.principalMappingRules)
+  const oauth = settings.saslMechanisms.includes('OAUTHBEARER')
+    ? oauthBearerMechanism({ ...settings.oauth, keys: tokenKeysFrom(settings.oauth.keysUrl) })
+    : null
+  return {
+    certificates: hasTls ? latestCertificates(settings) : undefined,
+    authorizer: settings.hasAuthorizer
+      ? { superUsers: new Set(settings.superUsers), allowsWithoutAcl: settings.allowsWithoutAcl }
+      : null,
+    userOfCertificate: (socket) => {
+      const isAccepted =
+        settings.clientAuth !== 'none' && socket instanceof tls.TLSSocket && socket.authorized
+      const name = isAccepted ? peerNameOf(socket) : null
+      return name === null ? null : mapPrincipal(name)
+    },
+    userOfToken: async (token) =>
+      (await oauth?.().next(Buffer.from(`n,,\x01auth=Bearer ${token}\x01\x01`)))?.identity?.username ?? null,
+    isPassword: async (username, password) => {
+      if (username === admin.username && isSameSecret(password, admin.password)) return true
+      if (saslListener === null) return false
+      const { trusted = admin.authority } = readTlsIdentity(settings)
+      // The brokers run on this machine, but a certificate of the user can have any name.
+      const trust = saslListener.protocol === 'SASL_SSL' ? { trusted, checksHostName: false } : null
+      for (const mechanism of ['SCRAM-SHA-512', 'SCRAM-SHA-256'] as const) {
+        const access = { sasl: { mechanism, username, password }, tls: trust }
+        if (settings.saslMechanisms.includes(mechanism) && (await canLogIn(saslListener.servers, access)))
+          return true
+      }
+      return false
+    },
+  }
+}
+
+/** Kafka does not return SCRAM credentials, so a broker must check the password. @throws HttpError 503. */
+async function canLogIn(servers: string, access: ClientAccess): Promise<boolean> {
+  let failure: unknown
+  for (const server of servers.split(',')) {
+    try {
+      const connection = await runtimeWith(access).network.connect({
+        ...parseAddress(server),
+        timeoutMs: LOGIN_TIMEOUT_MS,
+      })
+      connection.destroy()
+      return true
+    } catch (error) {
+      const cause = error instanceof NetworkError ? error.cause : error
+      if (cause instanceof KafkaError && cause.errorName === 'SASL_AUTHENTICATION_FAILED') return false
+      failure = error
+    }
+  }
+  throw new HttpError(503, `No broker can check the password: ${describeError(failure)}`)
+}
+
+function latestCertificates(settings: BrokerSecuritySettings): () => tls.SecureContextOptions {
+  let version = versionOfFiles(settings)
+  let certificates = secureContextOptions(readTlsIdentity(settings))
+  return () => {
+    try {
+      const latest = versionOfFiles(settings)
+      if (latest !== version) certificates = secureContextOptions(readTlsIdentity(settings))
+      version = latest
+    } catch {
+      // The last valid certificates stay in use. The brokers read the same files and log the problem.
+    }
+    return certificates
+  }
+}

@@ -1,0 +1,99 @@
+/**
+ * Decides who may use the registry of a secured cluster. The registry reads and writes `_schemas` for its clients, so a
+ * client needs the same permissions as for this topic: Read to read schemas, and Write to change them.
+ */
+import type { Clock } from '../base/clock.ts'
+import { SECOND_MS } from '../base/units.ts'
+import { HttpError } from '../http/http-error.ts'
+import type { HttpRequest } from '../http/http-request.ts'
+import type { HttpRoute } from '../http/http-routes.ts'
+import type { HttpServerOptions } from '../http/http-server.ts'
+import type { Acl } from '../security/acl.ts'
+import { Authorizer, type AuthorizerSettings } from '../security/authorizer.ts'
+import { RegistryError } from './registry-error.ts'
+import { SCHEMAS_TOPIC } from './schema-log.ts'
+
+/** Changed passwords and ACLs apply after this time. */
+const CACHE_MS = SECOND_MS
+const MAX_CACHED_LOGINS = 1_000
+
+/** These POST requests change nothing: the look-up of a schema, and compatibility checks. */
+const READING_POST = /\/subjects\/\{subject\}$|\/compatibility\//
+
+/** The users and rules of the cluster. The functions return null for invalid credentials. */
+export interface RegistrySecurity extends Pick<HttpServerOptions, 'certificates'> {
+  /** Null allows everything to authenticated users. */
+  readonly authorizer: AuthorizerSettings | null
+  readonly isPassword: (username: string, password: string) => Promise<boolean>
+  readonly userOfToken: (token: string) => Promise<string | null>
+  readonly userOfCertificate: (socket: HttpRequest['socket']) => string | null
+}
+
+/** Authenticates and authorizes requests. */
+export class RegistryGuard {
+  readonly #security: RegistrySecurity
+  readonly #readAcls: () => Promise<readonly Acl[]>
+  readonly #clock: Pick<Clock, 'monotonicMs'>
+  readonly #usersByHeader = new Map<string, Promise<string | null>>()
+  #authorizer: Promise<Authorizer> | null = null
+  #cachedUntilMs = 0
+
+  constructor(
+    security: RegistrySecurity,
+    readAcls: () => Promise<readonly Acl[]>,
+    clock: Pick<Clock, 'monotonicMs'>,
+  ) {
+    this.#security = security
+    this.#readAcls = readAcls
+    this.#clock = clock
+  }
+
+  /** @throws HttpError 401 without valid credentials, 403 without permission; KafkaError if the ACLs cannot be read. */
+  async check({ method, path }: HttpRoute, request: HttpRequest): Promise<void> {
+    this.#expireCache()
+    const host = request.socket.remoteAddress ?? ''
+    const principal = `User:${await this.#authenticate(request)}`
+    const settings = this.#security.authorizer
+    if (settings === null || settings.superUsers.has(principal)) return
+    this.#authorizer ??= this.#readAcls().then((acls) => new Authorizer(settings, acls))
+    const authorizer = await this.#authorizer
+    const isRead = method === 'GET' || (method === 'POST' && READING_POST.test(path))
+    const topic = { type: 'TOPIC', name: SCHEMAS_TOPIC } as const
+    if (authorizer.decide({ principal, host }, isRead ? 'READ' : 'WRITE', topic).isAllowed) return
+    throw new RegistryError(
+      40301,
+      `${principal} needs the permission ${isRead ? 'Read' : 'Write'} on the topic ${SCHEMAS_TOPIC}.`,
+    )
+  }
+
+  #expireCache(): void {
+    const nowMs = this.#clock.monotonicMs()
+    if (nowMs < this.#cachedUntilMs && this.#usersByHeader.size < MAX_CACHED_LOGINS) return
+    this.#usersByHeader.clear()
+    this.#authorizer = null
+    this.#cachedUntilMs = nowMs + CACHE_MS
+  }
+
+  async #authenticate({ headers: { authorization }, socket }: HttpRequest): Promise<string> {
+    if (authorization === undefined)
+      return (
+        this.#security.userOfCertificate(socket) ??
+        reject('The registry requires a password, a token or a trusted client certificate.')
+      )
+    const user = this.#usersByHeader.get(authorization) ?? this.#logIn(authorization)
+    this.#usersByHeader.set(authorization, user)
+    return (await user) ?? reject('The cluster does not accept this password or token.')
+  }
+
+  async #logIn(authorization: string): Promise<string | null> {
+    const [, scheme = '', credentials = ''] = /^(basic|bearer) +(\S+)$/i.exec(authorization) ?? []
+    if (scheme.toLowerCase() === 'bearer') return this.#security.userOfToken(credentials)
+    const [, username, password = ''] =
+      /^([^:\0]+):(.+)$/s.exec(Buffer.from(credentials, 'base64').toString()) ?? []
+    return username !== undefined && (await this.#security.isPassword(username, password)) ? username : null
+  }
+}
+
+function reject(message: string): never {
+  throw new HttpError(401, message, { 'www-authenticate': 'Basic realm="Schema registry"' })
+}

@@ -1,0 +1,35 @@
+import { unescape } from 'node:querystring'
+import type { ConnectionInput } from '#contract/connections'
+
+type Settings = Pick<ConnectionInput, 'schemaRegistry' | 'security' | 'secrets'>
+
+/** Moves passwords from URLs to the secrets, so that the file with the connections does not contain them. */
+export function separateSecrets<Input extends Settings>(input: Input): Input {
+  const security = { ...input.security }
+  const secrets = { ...input.secrets }
+  const registry = loginIn(input.schemaRegistry ?? '')
+  if (registry !== null) {
+    security.registryUsername = registry.username
+    secrets.registryPassword = registry.password
+  }
+  const proxy = loginIn(security.proxy)
+  if (proxy !== null) {
+    security.proxy = proxy.url.replace('//', `//${encodeURIComponent(proxy.username)}@`)
+    secrets.proxyPassword = proxy.password
+  }
+  const token = loginIn(security.tokenUrl)
+  if (token !== null) {
+    security.tokenUrl = token.url
+    security.username = token.username
+    secrets.password = token.password
+  }
+  return { ...input, schemaRegistry: registry?.url ?? input.schemaRegistry, security, secrets }
+}
+
+/** Splits `scheme://user:password@host`. Null without a password. */
+function loginIn(url: string) {
+  const match = /^(\w+:\/\/)([^:/]*):([^/]*)@(.*)$/.exec(url)
+  if (match === null) return null
+  const [, scheme = '', username = '', password = '', rest = ''] = match
+  return { url: scheme + rest, username: unescape(username), password: unescape(password) }
+}
