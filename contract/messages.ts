@@ -39,6 +39,11 @@ export type PayloadFormats = z.infer<typeof PayloadFormats>
 
 export const AUTOMATIC_FORMATS: PayloadFormats = { key: 'auto', value: 'auto' }
 
+/** The name of the workspace value that stores the `PayloadFormats` of a topic. */
+export function formatsKey(connectionId: string, topic: string): string {
+  return `formats.${connectionId}.${topic}`
+}
+
 /** The id of a schema in the registry, or its GUID. */
 export const SchemaKey = z.union([z.number().int(), z.string()])
 export type SchemaKey = z.infer<typeof SchemaKey>

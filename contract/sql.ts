@@ -39,9 +39,13 @@ export const TopicScan = z.object({
   recordCount: z.number(),
   /** Records that conditions or LIMIT exclude. */
   skippedCount: z.number(),
+  /** The index of the last of these conditions, or of the LIMIT, in the statement. */
+  textOffset: z.number().nullable(),
+  /** False if the read relies on samples of keys or timestamps to skip records. */
+  isExact: z.boolean(),
   sizeBytes: z.number().nullable(),
-  /** From the speed of the last large read. Null before this read. */
-  durationMs: z.number().nullable(),
+  /** From the speed of the last large read. Before this read, it is a rough estimate. */
+  durationMs: z.number(),
   snapshot: z.object({ takenAtMs: TimestampMs, newerCount: z.number() }).nullable(),
 })
 export type TopicScan = z.infer<typeof TopicScan>

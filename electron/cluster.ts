@@ -23,6 +23,7 @@ import { openControlPort } from './control-port.ts'
 import { onStopRequest } from './lifetime.ts'
 import { USAGE_EXIT_CODE, UsageError, usageLine } from './options.ts'
 import { claimDataDirectory, clusterDirectoryIn } from './platform/data-directory.ts'
+import { localAddressWriter } from './platform/local-address.ts'
 import { readVersion } from './platform/version.ts'
 
 async function main(): Promise<void> {
@@ -33,6 +34,7 @@ async function main(): Promise<void> {
   }
   const { dataDir } = settings
   const release = dataDir === null ? () => {} : claimDataDirectory(dataDir)
+  const writeAddress = dataDir === null ? null : localAddressWriter(dataDir)
   const cluster = openLocalCluster({
     brokers: settings.brokers,
     controllers: settings.controllers,
@@ -67,6 +69,7 @@ async function main(): Promise<void> {
   const stop = async (exitCode: number) => {
     if (isStopping) return
     isStopping = true
+    writeAddress?.(null)
     await control?.close()
     await stopDemo()
     await registry?.stop()
@@ -106,6 +109,11 @@ async function main(): Promise<void> {
   const access = internalAccessTo(cluster)
   if (settings.hasRegistry) registry = await startRegistry({ ...registrySettingsOf(cluster), port: null })
   const { client } = cluster.options
+  writeAddress?.({
+    bootstrapServers: bootstrap,
+    schemaRegistry: registry?.url ?? null,
+    propertiesFile: client?.propertiesFile,
+  })
   const services = {
     controllers: cluster.controllers.map(({ nodeId, metricsUrl }) => ({ id: nodeId, metrics: metricsUrl })),
     ...(client === null ? {} : { clientProperties: client.propertiesFile }),

@@ -52,6 +52,8 @@ import { ProfileStore } from './store/profile-store.ts'
 import { SecretStore } from './store/secret-store.ts'
 import { SettingsStore } from './store/settings-store.ts'
 import { WorkspaceStore } from './store/workspace-store.ts'
+import { openSqlPort } from './terminal/sql-port.ts'
+import { type RunTerminalQuery, runTerminalQuery } from './terminal/terminal-query.ts'
 
 /** Port of the local cluster's first broker at its first start. If it is in use, higher ports are tried. */
 const LOCAL_CLUSTER_PORT = 9_092
@@ -70,6 +72,9 @@ export interface AppOptions {
 
 export interface App {
   readonly services: AppServices
+  readonly runTerminalQuery: RunTerminalQuery
+  /** Accepts the queries of `npm run sql`. The app also works if this fails. */
+  serveTerminal(): Promise<void>
   /** Starts the local cluster if the settings request it. If the start fails, the page shows the error. */
   startLocalCluster(): Promise<void>
   dispose(): Promise<void>
@@ -118,7 +123,6 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
       }),
   })
   resources.defer(() => host.dispose())
-  host.onChange(localAddressWriter(platform.dataDirectory, host))
   const masking = () => (settings.value.isMasking ? settings.value.maskingRules : undefined)
   const connections = new Connections({
     profiles,
@@ -181,6 +185,7 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
   const messages = createMessagesService(connections, { records: reader.records, clock, jobs })
   const sql = new SqlService({
     ...options.sql,
+    workspace,
     masking,
     dataDirectory: platform.dataDirectory,
     access: connections,
@@ -223,6 +228,22 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
       settings: createSettingsService(settings),
       system: createSystemService({ platform, changelog: readChangelog() }),
       workspace: createWorkspaceService(workspace),
+    },
+    runTerminalQuery: (query, context) =>
+      runTerminalQuery(query, { ...context, sql, connections: connections.service }),
+    serveTerminal: async () => {
+      try {
+        const { address: sqlPort, close } = await openSqlPort(app.runTerminalQuery, logger.child('sql'))
+        resources.defer(close)
+        const write = localAddressWriter(platform.dataDirectory)
+        const update = () =>
+          write({ bootstrapServers: host.bootstrapServers, schemaRegistry: host.schemaRegistry, sqlPort })
+        update()
+        resources.defer(() => write(null))
+        resources.defer(host.onChange(update))
+      } catch (error) {
+        logger.warn('the port for npm run sql did not open', { error: describeError(error) })
+      }
     },
     startLocalCluster: async () => {
       if (settings.value.startsLocalCluster) {

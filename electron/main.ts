@@ -84,6 +84,7 @@ function start(flags: AppFlags): void {
       isTrustedUrl: (url) => isPageUrl(url, PAGE_DIRECTORY),
     })
     show()
+    void loupe.serveTerminal()
     void loupe.startLocalCluster()
   })
 }

@@ -1,27 +1,14 @@
-/**
- * `npm run sql`: runs one query and prints the result. The app locks its data directory, so the command uses the same
- * services in a temporary directory, with a copy of the connections and settings.
- */
-import fs from 'node:fs'
-import os from 'node:os'
-import path from 'node:path'
-import { silentLogger } from '#broker/base/logger'
-import type { AppServices } from '#contract'
-import { NO_CONNECTION_SECURITY } from '#contract/connections'
-import type { CallContext } from '#contract/define'
-import { AppError } from '#contract/errors'
-import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
-import { createApp } from './compose.ts'
+/** `npm run sql`: runs one query and prints the result. */
 import { onStopRequest } from './lifetime.ts'
 import { USAGE_EXIT_CODE, UsageError, usageLine } from './options.ts'
-import { createHeadlessPlatform } from './platform/headless/headless-platform.ts'
-import { readLocalAddress } from './platform/local-address.ts'
-import { parseSqlFlags, SQL_HELP, type SqlFlags } from './sql-flags.ts'
-import { outputFormat } from './sql-output.ts'
+import { type LocalAddress, readLocalAddress } from './platform/local-address.ts'
+import { parseSqlFlags, SQL_HELP, type SqlFlags } from './terminal/sql-flags.ts'
+import { runInApp } from './terminal/sql-port.ts'
+import { type TerminalOutput, TerminalQuery } from './terminal/terminal-query.ts'
 
-const COPIED_FILES = ['connections.json', 'secrets.json', 'settings.json']
-const MAX_ROWS = 100_000_000
 const STOPPED_EXIT_CODE = 130
+/** The default ports of `npm run cluster`. */
+const DEFAULT_ADDRESS = { bootstrapServers: '127.0.0.1:9092', schemaRegistry: 'http://127.0.0.1:8081' }
 
 async function main(): Promise<number> {
   const flags = parseSqlFlags(process.argv.slice(2))
@@ -29,93 +16,32 @@ async function main(): Promise<number> {
   const stop = new AbortController()
   onStopRequest(() => stop.abort())
   process.stdout.on('error', () => stop.abort()) // for example, `head` has closed the pipe
-  const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-sql-'))
-  for (const name of COPIED_FILES) {
-    const file = path.join(flags.dataDirectory, name)
-    if (fs.existsSync(file)) fs.copyFileSync(file, path.join(dataDirectory, name))
+  let exitCode = 1
+  for await (const output of run(flags, stop.signal)) {
+    if (output.stdout !== undefined) await print(output.stdout)
+    if (output.notice !== undefined) printNotice(output.notice)
+    exitCode = output.exitCode ?? exitCode
   }
-  const app = await createApp({
-    platform: {
-      ...createHeadlessPlatform({ dataDirectory: flags.dataDirectory, notice: null }),
-      dataDirectory,
-    },
-    logger: silentLogger,
-    isDemoAllowed: false,
-    printNotice,
-    // npm changes the directory, and keeps the directory of the user in INIT_CWD.
-    sql: {
-      filesFolder: process.env['INIT_CWD'] ?? process.cwd(),
-      limits: { ...flags.limits, resultRows: MAX_ROWS },
-    },
-  })
-  try {
-    await runQuery(app.services, flags, { signal: stop.signal })
-    return stop.signal.aborted ? STOPPED_EXIT_CODE : 0
-  } catch (error) {
-    if (stop.signal.aborted) return STOPPED_EXIT_CODE
-    if (!(error instanceof AppError)) throw error
-    const { offset } = error.detail
-    const lines = typeof offset === 'number' ? flags.text.slice(0, offset).split('\n') : null
-    printNotice(
-      (lines === null ? '' : `Line ${lines.length}, column ${(lines.at(-1)?.length ?? 0) + 1}: `) +
-        error.message,
-    )
-    return 1
-  } finally {
-    await app.dispose()
-    fs.rmSync(dataDirectory, { recursive: true, force: true })
-  }
+  return stop.signal.aborted ? STOPPED_EXIT_CODE : exitCode
 }
 
-async function runQuery(services: AppServices, flags: SqlFlags, context: CallContext): Promise<void> {
-  const { text, parameters, scope } = flags
-  const connectionId = ConnectionId.parse(await findConnection(services, flags, context))
-  for await (const run of services.sql.run({ connectionId, text, parameters, scope }, context)) {
-    if (!('result' in run) || run.result === null) continue
-    const { columns, rowCount, notes, isTruncated } = run.result
-    let offset = 0
-    let rows = await services.sql.rows({ runId: run.id, offset }, context)
-    const format = outputFormat(flags, columns, rows)
-    await print(format.start)
-    while (rows.length > 0) {
-      await print(rows.map((row, index) => format.row(row, offset + index)).join(''))
-      offset += rows.length
-      rows = offset < rowCount ? await services.sql.rows({ runId: run.id, offset }, context) : []
-    }
-    await print(format.end)
-    for (const note of notes) printNotice(note)
-    if (isTruncated) printNotice(`The result was cut at the limit of ${rowCount} rows.`)
-  }
-}
-
-async function findConnection(
-  { connections }: AppServices,
-  flags: SqlFlags,
-  context: CallContext,
-): Promise<string> {
-  const profiles = await connections.list({}, context)
-  const wanted = flags.connection ?? LOCAL_CONNECTION_ID
-  const found = profiles.find(({ name }) => name === wanted) ?? profiles.find(({ id }) => id === wanted)
-  if (found === undefined)
-    throw new AppError(
-      'not-found',
-      `The connection ${wanted} does not exist. The connections are: ${profiles.map(({ name }) => name).join(', ')}.`,
-    )
-  if (flags.connection !== undefined && found.id !== LOCAL_CONNECTION_ID) return found.id
-  const address = flags.address ?? readLocalAddress(flags.dataDirectory)
-  const saved = await connections.save(
-    {
-      ...address,
-      name: `The cluster at ${address.bootstrapServers}`,
-      color: 0,
-      environment: 'development',
-      guard: 'readOnly',
-      security: NO_CONNECTION_SECURITY,
-      secrets: {},
-    },
-    context,
-  )
-  return saved.id
+async function* run(flags: SqlFlags, signal: AbortSignal): AsyncGenerator<TerminalOutput> {
+  const { address, dataDirectory } = flags
+  // npm changes the directory, and keeps the directory of the user in INIT_CWD.
+  const query = TerminalQuery.safeParse({ ...flags, filesFolder: process.env['INIT_CWD'] ?? process.cwd() })
+  if (!query.success) throw new UsageError(query.error.issues[0]?.message ?? '')
+  const local = readLocalAddress(dataDirectory)
+  const isLocal =
+    address?.schemaRegistry === null &&
+    address.bootstrapServers
+      .split(',')
+      .every((server) =>
+        local?.bootstrapServers.split(',').includes(server.replace(/^localhost:/, '127.0.0.1:')),
+      )
+  const target: LocalAddress = (isLocal ? null : address) ?? local ?? DEFAULT_ADDRESS
+  if (target.sqlPort !== undefined) return yield* runInApp(query.data, { ...target.sqlPort, signal })
+  const { runWithoutApp } = await import('./terminal/run-without-app.ts') // loads all services
+  yield* runWithoutApp(query.data, { address: target, dataDirectory, signal })
 }
 
 /** Resolves when the text is written, so that a slow reader limits the memory. */

@@ -1,25 +1,33 @@
-/** The app writes the address of its local cluster to the data directory, so that `npm run sql` can find it. */
+/** The app and `npm run cluster` write their addresses to the data directory, so that `npm run sql` can find them. */
 import fs from 'node:fs'
 import path from 'node:path'
 import { z } from 'zod'
 
 const FILE = 'local-address.json'
-const LocalAddress = z.object({ bootstrapServers: z.string().min(1), schemaRegistry: z.string().nullable() })
-type LocalAddress = z.infer<typeof LocalAddress>
+const LocalAddress = z.object({
+  /** Empty while the cluster of the app is stopped. */
+  bootstrapServers: z.string(),
+  schemaRegistry: z.string().nullable(),
+  /** The `client.properties` of `npm run cluster -- --security`. */
+  propertiesFile: z.string().optional(),
+  /** The port on which the app runs queries. */
+  sqlPort: z.object({ port: z.number(), token: z.string() }).optional(),
+})
+export type LocalAddress = z.infer<typeof LocalAddress>
 
-/** The default ports of the app and of `npm run cluster`. */
-const DEFAULT_ADDRESS = { bootstrapServers: '127.0.0.1:9092', schemaRegistry: 'http://127.0.0.1:8081' }
-
-/** Returns a function that writes the address if it has changed. */
-export function localAddressWriter(dataDirectory: string, cluster: Readonly<LocalAddress>): () => void {
+/** Returns a function that writes the address if it has changed. Null deletes it. Only the owner can read the file. */
+export function localAddressWriter(dataDirectory: string): (address: LocalAddress | null) => void {
+  const file = path.join(dataDirectory, FILE)
   let written = ''
-  return () => {
-    const text = JSON.stringify({
-      bootstrapServers: cluster.bootstrapServers,
-      schemaRegistry: cluster.schemaRegistry,
-    })
+  return (address) => {
+    const text = JSON.stringify({ ...address, pid: process.pid })
+    if (text === written) return
     try {
-      if (text !== written) fs.writeFileSync(path.join(dataDirectory, FILE), text)
+      if (address === null) fs.rmSync(file, { force: true })
+      else {
+        fs.writeFileSync(`${file}.tmp`, text, { mode: 0o600 })
+        fs.renameSync(`${file}.tmp`, file)
+      }
       written = text
     } catch {
       // The app works without the file. The command then needs --bootstrap.
@@ -27,10 +35,15 @@ export function localAddressWriter(dataDirectory: string, cluster: Readonly<Loca
   }
 }
 
-export function readLocalAddress(dataDirectory: string): LocalAddress {
+/** Returns null if no process uses the data directory. */
+export function readLocalAddress(dataDirectory: string): LocalAddress | null {
   try {
-    return LocalAddress.parse(JSON.parse(fs.readFileSync(path.join(dataDirectory, FILE), 'utf8')))
+    const { pid, ...address } = LocalAddress.extend({ pid: z.int().positive() }).parse(
+      JSON.parse(fs.readFileSync(path.join(dataDirectory, FILE), 'utf8')),
+    )
+    process.kill(pid, 0) // sends no signal, and throws if the process has ended
+    return address
   } catch {
-    return DEFAULT_ADDRESS // the cluster of the app is not running
+    return null // the file is missing, or remains from a crash
   }
 }

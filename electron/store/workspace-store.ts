@@ -54,6 +54,12 @@ export class WorkspaceStore {
     return this.#loading
   }
 
+  /** Returns null for a missing value. */
+  async read(name: string): Promise<string | null> {
+    await this.load()
+    return this.#entries.get(name)?.value ?? null
+  }
+
   /** Returns the values that have changed after `version`. Version 0 returns all values. */
   changedSince(version: number): ValueChanges {
     const changes = [...this.#entries].filter(

@@ -53,6 +53,7 @@ export async function openSqlFixture(cluster: RunningCluster, sql: SqlOptions = 
   const producer = client.producer()
   return {
     services,
+    serveTerminal: () => app.serveTerminal(),
     dataDirectory,
     connectionId,
     connect,

@@ -1,6 +1,7 @@
 import type { SchemaKey } from '#broker/serde/schema-frame'
 import { RecordView } from '#broker/wire/record'
 import { AUTOMATIC_FORMATS, type PayloadFormats } from '#contract/messages'
+import { decodedBytes, isUtf8 } from '../payload-format.ts'
 import type { SchemaDecoder, SchemaDecoders } from '../schema-decoders.ts'
 import {
   decodeWithSchema,
@@ -10,7 +11,6 @@ import {
   type SchemaPayload,
   type SchemaText,
 } from '../schema-payload.ts'
-import { decodedBytes, isUtf8 } from './payload-format.ts'
 
 type Schemas = Pick<SchemaDecoders, 'find'>
 

@@ -3,8 +3,8 @@ import type { BatchHeader, RecordView } from '#broker'
 import { decodeStart, isJson } from '#broker/serde/text-decoder'
 import type { PayloadFormat, PayloadPreview, RecordPreview } from '#contract/messages'
 import type { TextRecord } from '#contract/record-text'
+import { decodeAs } from '../payload-format.ts'
 import type { SchemaText } from '../schema-payload.ts'
-import { decodeAs } from './payload-format.ts'
 import { type RowSource, rowOf } from './record-rows.ts'
 
 export interface ExportRow extends RecordPreview {

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { PayloadFormat } from '#contract/messages'
+import { decoderFor } from '../payload-format.ts'
 import { payloadOf, previewOf } from './payload.ts'
-import { decoderFor } from './payload-format.ts'
 
 const bytesOf = (hex: string) => Buffer.from(hex, 'hex')
 

@@ -10,9 +10,9 @@ import {
   VALUE_PART_BYTES,
   type ValuePart,
 } from '#contract/messages'
+import { decodeProtobuf } from '../decode-protobuf.ts'
+import { decodeAs, hexText } from '../payload-format.ts'
 import type { SchemaText } from '../schema-payload.ts'
-import { decodeProtobuf } from './decode-protobuf.ts'
-import { decodeAs, hexText } from './payload-format.ts'
 
 /** Number of bytes that are decoded for a preview. A character has at most four bytes. */
 const PREVIEW_BYTES = PREVIEW_CHARACTERS * 4

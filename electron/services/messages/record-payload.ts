@@ -7,11 +7,11 @@ import {
   type PayloadSchema,
   VALUE_PART_BYTES,
 } from '#contract/messages'
+import { decoderFor } from '../payload-format.ts'
 import type { SchemaDecoders } from '../schema-decoders.ts'
 import type { PayloadPart } from '../schema-payload.ts'
 import { type DecodablePart, DecodedRecord } from './decoded-record.ts'
 import { payloadOf, startOfValue } from './payload.ts'
-import { decoderFor } from './payload-format.ts'
 
 export interface PayloadReader {
   /** Returns the complete payload. */

@@ -1,27 +1,77 @@
 /** Adds the fields of a registered schema to a shape. The decoded JSON alone does not show decimals, maps and int64. */
 import protobuf from 'protobufjs'
+import { z } from 'zod'
 import { parseAvroSchema } from '#broker/serde/avro/avro-codec'
 import { type AvroType, nameOfType } from '#broker/serde/avro/avro-type'
 import { hasWrappers } from '#broker/serde/avro/union-text'
-import { parseProtoFile } from '#broker/serde/protobuf/parse-protobuf'
+import { parseProtoFile, parseProtoFiles } from '#broker/serde/protobuf/parse-protobuf'
 import type { SchemaText } from '#broker/serde/schema-codec'
+import type { ProtoSchema } from '#contract/proto-schema'
+import type { SchemaDecoders } from '../schema-decoders.ts'
 import { fieldOf, itemsOf, Kind, MAX_TYPED_DEPTH, type Shape } from './shape.ts'
 
-/** `message` is the full name of a Protobuf message. The types of JSON Schema come from the values. */
-export function declareSchema(shape: Shape, schema: SchemaText, message: string): void {
+/** `message` is the full name of a Protobuf message, or null for the first. The types of JSON Schema come from the values. */
+export function declareSchema(shape: Shape, schema: SchemaText, message: string | null): void {
   if (schema.type === 'AVRO') {
     const type = parseAvroSchema(schema)
     if (type.kind === 'record') declareAvro(shape, type, [])
-  } else if (schema.type === 'PROTOBUF') {
-    const type = parseProtoFile(schema.text, schema.references).types[0]?.root.lookupType(message)
-    if (type !== undefined) declareMessage(shape, type, [])
-  }
+  } else if (schema.type === 'PROTOBUF')
+    declareProtobuf(shape, parseProtoFile(schema.text, schema.references).types, message)
+}
+
+/** Adds the fields of the user's `.proto` files. @throws InvalidSchemaError. */
+export function declareProtoFiles(shape: Shape, { files, message }: ProtoSchema): void {
+  declareProtobuf(shape, parseProtoFiles(files), message)
+}
+
+/** Adds the fields of the latest version of a subject. Does nothing if the subject or the registry is not available. */
+export async function declareSubject(shape: Shape, subject: string, schemas: SchemaDecoders): Promise<void> {
+  const path = `subjects/${encodeURIComponent(subject)}/versions/latest`
+  const latest = await schemas.registry.request(z.object({ id: z.int() }), { path }).catch(() => null)
+  const decoder = latest && (await schemas.load(latest.id))
+  if (decoder === null || 'reason' in decoder) return
+  if (decoder.schema.type === 'JSON') declareJson(shape, JSON.parse(decoder.schema.text), 0)
+  else declareSchema(shape, decoder.schema, null)
+}
+
+const JsonSchema = z
+  .object({
+    type: z.string().or(z.array(z.string())),
+    format: z.string(),
+    properties: z.record(z.string(), z.unknown()),
+    items: z.unknown(),
+  })
+  .partial()
+
+/** Does not follow `$ref` and combinations such as `oneOf`. These fields are text. */
+function declareJson(shape: Shape | null, schema: unknown, depth: number): void {
+  if (shape === null || depth >= MAX_TYPED_DEPTH) return
+  const { type, format, properties, items } = JsonSchema.safeParse(schema).data ?? {}
+  const name = [type].flat().find((one) => one !== 'null')
+  if (properties !== undefined || name === 'object') {
+    shape.kinds |= Kind.object
+    for (const [field, value] of Object.entries(properties ?? {}))
+      declareJson(fieldOf(shape, field), value, depth + 1)
+  } else if (name === 'array') declareJson(declareItems(shape, false), items, depth + 1)
+  else if (format === 'date' || format === 'date-time')
+    shape.kinds |= format === 'date' ? Kind.date : Kind.timestamp
+  else if (name !== undefined) declareScalar(shape, name)
+}
+
+function declareProtobuf(
+  shape: Shape,
+  types: readonly protobuf.ReflectionObject[],
+  message: string | null,
+): void {
+  const first = types.find((type) => type instanceof protobuf.Type)
+  if (first !== undefined)
+    declareMessage(shape, message === null ? first : first.root.lookupType(message), [])
 }
 
 const SCALARS: readonly (readonly [RegExp, number])[] = [
   [/^bool/, Kind.boolean],
-  [/^(float|double)$/, Kind.fraction],
-  [/^(long|int|[su]?int\d\d|s?fixed\d\d)$/, Kind.integer],
+  [/^(float|double|number)$/, Kind.fraction],
+  [/^(long|int|integer|[su]?int\d\d|s?fixed\d\d)$/, Kind.integer],
 ]
 
 function declareScalar(shape: Shape, name: string): void {

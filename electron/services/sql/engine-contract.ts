@@ -1,6 +1,7 @@
 /** The methods of the thread `sql-engine`. The app and the thread have the same version, so nothing is validated. */
 import { z } from 'zod'
 import { query, stream } from '#contract/define'
+import type { PayloadFormats } from '#contract/messages'
 import type {
   SqlColumn,
   SqlExportFormat,
@@ -21,7 +22,7 @@ export interface SqlLimits {
   readonly memoryBytes: number
   /** Applies separately to the records of a topic, to spilled data, and to the result. */
   readonly diskBytes: number
-  /** Size of all snapshots. */
+  /** Size of all snapshots. With 0, no snapshots are created. */
   readonly snapshotBytes: number
   readonly resultRows: number
   /** Time for the statement, after its topics are read. */
@@ -41,6 +42,7 @@ export interface TopicSource {
   readonly key: string
   readonly address: ClusterAddress
   readonly topic: string
+  readonly formats: PayloadFormats
   readonly demand: Demand
   readonly mayBeCompacted: boolean
   readonly sizeBytes: number | null

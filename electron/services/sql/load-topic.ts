@@ -8,8 +8,10 @@ import { NEWEST_RECORDS, type SqlProgress, type SqlScope } from '#contract/sql'
 import { quoteText } from '#contract/sql-text'
 import type { Masker } from '../masker.ts'
 import type { SchemaDecoders } from '../schema-decoders.ts'
+import { declareSubject } from './declare-schema.ts'
 import type { DuckDbSession } from './duckdb-session.ts'
-import type { TopicSource } from './engine-contract.ts'
+import type { SqlLimits, TopicSource } from './engine-contract.ts'
+import type { Demand } from './parse-statement.ts'
 import { planScan, type ScanPlan, type TopicAccess } from './plan-scan.ts'
 import { countOffsets, newestOffsets, readRanges } from './read-ranges.ts'
 import { RecordLines } from './record-lines.ts'
@@ -35,7 +37,7 @@ export interface TopicLoad extends TopicReader {
   readonly session: DuckDbSession
   readonly snapshots: SnapshotStore
   readonly workFolder: string
-  readonly maxDiskBytes: number
+  readonly limits: SqlLimits
   /** Receives the records and bytes that were read from Kafka. */
   readonly totals: { readRecords: number; readBytes: number }
   readonly report: (progress: SqlProgress) => void
@@ -57,11 +59,13 @@ export async function loadTopic(load: TopicLoad): Promise<LoadedTable> {
   const plan = await planScan(load, source.demand)
   const isCut = scope === 'newest' && countOffsets(plan.ranges) > NEWEST_RECORDS
   const { base, recordCount } = chooseRead(source, plan, snapshot)
-  const isWhole = recordCount >= countOffsets(plan.log) && plan.keys === null && source.demand.needsValues
-  if (!isCut && (base !== null || isWhole)) return snapshotTable(topic, await refresh(load, plan.log, base))
+  const needsValues = source.demand.fields?.length !== 0
+  const isWhole = recordCount >= countOffsets(plan.log) && plan.keys === null && needsValues
+  const canSave = load.limits.snapshotBytes > 0 && countOffsets(plan.log) > 0 && !isCut
+  if (canSave && (base !== null || isWhole)) return snapshotTable(topic, await refresh(load, plan.log, base))
 
   // The selected records may not have all columns.
-  const sample = source.demand.needsValues ? await sampleContent(load, plan.log) : emptyContent()
+  const sample = needsValues ? await sampleContent(load, plan.log) : emptyContent()
   const content = { ...emptyContent(), shape: sample.shape }
   const ranges = isCut ? newestOffsets(plan.ranges, NEWEST_RECORDS) : plan.ranges
   const file = await readToFile(load, {
@@ -110,7 +114,7 @@ export function newerOffsets(log: readonly OffsetRange[], snapshot: Snapshot | n
   }))
 }
 
-/** Reads the newest records for their columns. */
+/** Reads the newest records for their columns. A topic without values has the columns of its subject. */
 export async function sampleContent(reader: TopicReader, log: readonly OffsetRange[]): Promise<TopicContent> {
   const content = emptyContent()
   const lines = new RecordLines({ ...reader, content, keys: null, needsValues: true, write: () => {} })
@@ -119,6 +123,8 @@ export async function sampleContent(reader: TopicReader, log: readonly OffsetRan
     ranges: newestOffsets(log, Math.max(SAMPLE_RECORDS, 2 * log.length)),
     visit: (record, partition) => lines.add(record, partition),
   })
+  if (content.shape.fields.length + content.textCount === 0 && reader.schemas !== null)
+    await declareSubject(content.shape, `${reader.topic}-value`, reader.schemas)
   return content
 }
 
@@ -131,7 +137,7 @@ async function refresh(
   const content = base === null ? emptyContent() : structuredClone(base.content)
   const ranges = newerOffsets(log, base)
   const isCurrent = base !== null && countOffsets(ranges) === 0
-  const file = isCurrent ? null : await readToFile(load, { ranges, content, keys: null, needsValues: true })
+  const file = isCurrent ? null : await readToFile(load, { ranges, content, keys: null, fields: null })
   // All files of a snapshot must have the same columns.
   if (base !== null && JSON.stringify(columnsOf(content)) !== JSON.stringify(columnsOf(base.content)))
     return refresh(load, log, null)
@@ -157,10 +163,8 @@ function selectFiles(files: readonly string[]): string {
   return `FROM read_parquet([${files.map(quoteText).join(', ')}], hive_partitioning = false)`
 }
 
-interface FileRead extends Pick<ScanPlan, 'ranges' | 'keys'> {
+interface FileRead extends Pick<ScanPlan, 'ranges' | 'keys'>, Pick<Demand, 'fields' | 'limit'> {
   readonly content: TopicContent
-  readonly needsValues: boolean
-  readonly limit?: number | undefined
   /** Adds the column `_value` even if these records do not need it. */
   readonly hasText?: boolean
 }
@@ -176,9 +180,10 @@ async function readToFile(load: TopicLoad, read: FileRead): Promise<string> {
   const lines = new RecordLines({
     ...load,
     ...read,
+    needsValues: read.fields?.length !== 0,
     write: (bytes) => {
       sizeBytes += bytes.length
-      if (sizeBytes > load.maxDiskBytes) throw new AppError('invalid-input', OVER_LIMIT)
+      if (sizeBytes > load.limits.diskBytes) throw new AppError('invalid-input', OVER_LIMIT)
       fs.writeFileSync(descriptor, bytes)
     },
   })
@@ -210,8 +215,8 @@ async function readToFile(load: TopicLoad, read: FileRead): Promise<string> {
   )
   const select = selectLines(
     read.hasText ? { ...read.content, textCount: 1 } : read.content,
-    file,
-    lines.maxLineBytes,
+    { file, maxLineBytes: lines.maxLineBytes },
+    read.fields,
   )
   await load.session.texts(
     `COPY (${select}) TO ${quoteText(`${file}.parquet`)} (FORMAT parquet, ROW_GROUP_SIZE ${groupRows})`,

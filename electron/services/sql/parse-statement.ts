@@ -9,8 +9,8 @@ import {
   allNodes,
   type Condition,
   conditionsOf,
+  fieldsOf,
   limitOf,
-  needsValues,
   type SyntaxNode,
   tableNodes,
 } from './syntax-tree.ts'
@@ -31,7 +31,10 @@ export interface TableUse {
 export interface Demand {
   readonly conditions: readonly Condition<string>[]
   readonly limit?: number | undefined
-  readonly needsValues: boolean
+  /** The names that can be fields of a value, in lower case. Null for all fields. */
+  readonly fields: readonly string[] | null
+  /** The index of the last condition or the LIMIT in the text of the user. */
+  readonly textOffset?: number | undefined
 }
 
 export interface ParsedStatement {
@@ -52,7 +55,10 @@ interface Parser {
   readonly signal: AbortSignal
 }
 
-/** Replaces parameters with literals. A value is a number if it looks like one, unless it has single quotes. */
+/**
+ * Replaces parameters with literals, and SHOW TABLES with a query. A value is a number if it looks like one, unless it has
+ * single quotes.
+ */
 export function bindParameters({ text, parameters }: Pick<SqlStatement, 'text' | 'parameters'>): EditedText {
   const [statement, second] = sqlStatements(text)
   if (statement === undefined)
@@ -70,6 +76,8 @@ export function bindParameters({ text, parameters }: Pick<SqlStatement, 'text' |
         : quoteText(value.replace(/^'(.*)'$/s, '$1')),
     }
   })
+  if (/^show\s+(all\s+)?(tables|topics)$/i.test(statement.text))
+    edits.push({ start: 0, end: statement.text.length, text: 'FROM kafka.topics ORDER BY topic' })
   return editText({ text: statement.text, originalOffset: (offset) => statement.start + offset }, edits)
 }
 
@@ -104,9 +112,7 @@ export async function parseStatement(statement: EditedText, parser: Parser): Pro
     const span = spanOf(node, 2 * names.length - 1)
     // The parser copies some expressions, such as the operand of CASE.
     if (tables.some(({ start }) => start === span.start)) continue
-    const conditions: Condition<string>[] = []
-    for (const condition of conditionsOf(root, node)) conditions.push(...(await evaluate(condition, parser)))
-    const demand = { conditions, limit: limitOf(root, node), needsValues: needsValues(root) }
+    const demand = await demandOf(node, { root, statement }, parser)
     const hasAlias =
       Boolean(node.alias) ||
       /^(describe|desc|summarize|show|table)$/i.test(
@@ -127,6 +133,35 @@ export async function parseStatement(statement: EditedText, parser: Parser): Pro
   return { tables, files }
 }
 
+async function demandOf(
+  table: SyntaxNode,
+  { root, statement }: { readonly root: SyntaxNode; readonly statement: EditedText },
+  parser: Parser,
+): Promise<Demand> {
+  const conditions: Condition<string>[] = []
+  for (const condition of conditionsOf(root, table)) conditions.push(...(await evaluate(condition, parser)))
+  const limit = limitOf(root, table)
+  const location = conditions.at(-1)?.location ?? limit?.node.query_location
+  return {
+    conditions,
+    limit: limit && (await areScalar(limit.functions, parser)) ? limit.count : undefined,
+    fields: fieldsOf(root),
+    textOffset: location && statement.originalOffset(offsetOfByte(statement.text, location)),
+  }
+}
+
+/** DuckDB lists its functions slowly. */
+const scalarFunctions = new WeakMap<DuckDbSession, readonly string[]>()
+
+async function areScalar(names: readonly string[], { session, signal }: Parser): Promise<boolean> {
+  if (names.length === 0) return true
+  const query =
+    "SELECT function_name FROM duckdb_functions() GROUP BY 1 HAVING bool_and(function_type = 'scalar')"
+  const known = scalarFunctions.get(session) ?? (await session.texts(query, signal)).flat()
+  scalarFunctions.set(session, known)
+  return names.every((name) => known.includes(name))
+}
+
 /** Other table functions change DuckDB or run further SQL. For example, `enable_logging` can end the process. */
 const TABLE_FUNCTIONS =
   /^(range|generate_series|unnest|repeat|glob|json_(each|tree)|sniff_csv|read_(csv|json|ndjson|parquet|text|blob)\w*|parquet_(scan|schema|metadata)|duckdb_(functions|keywords|types)|pg_timezone_names)$/i
@@ -138,7 +173,7 @@ function checkSources(root: SyntaxNode, statement: EditedText): void {
     const name = node.function?.function_name ?? ''
     if (node.type === 'TABLE_FUNCTION' && !TABLE_FUNCTIONS.test(name))
       throw reject(`The table function ${name} is not available. Use a topic, a file, range or unnest.`)
-    if (node.type === 'SHOW_REF' && !node.query) throw reject('To list the topics, run FROM kafka.topics.')
+    if (node.type === 'SHOW_REF' && !node.query) throw reject('To list the topics, run SHOW TABLES.')
   }
 }
 

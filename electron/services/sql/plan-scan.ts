@@ -1,6 +1,7 @@
 /** Decides which offsets of a topic a statement needs. DuckDB applies all conditions again, so a plan can have too many. */
 import { type KafkaClient, type OffsetRange, planRanges, type RangeStart } from '#broker'
 import { AppError } from '#contract/errors'
+import type { PayloadFormats } from '#contract/messages'
 import { type KeySample, locateKey } from '../key-partition.ts'
 import { MASK } from '../masker.ts'
 import type { Demand } from './parse-statement.ts'
@@ -9,12 +10,17 @@ import type { Condition } from './syntax-tree.ts'
 
 /** Number of keys from each end of each partition that must match a partitioner. */
 const KEY_SAMPLES = 20
-/** In a topic with fewer records, a search for a key reads all partitions. */
-const MIN_RECORDS_FOR_PARTITIONER = 10_000
+/** A plan relies on samples of keys or timestamps only for at least this number of records. */
+const MIN_RECORDS_FOR_SAMPLES = 10_000
+/** A read continues for this time after an upper bound of `_timestamp`. By default, producers retry for 2 minutes. */
+const MAX_LATE_MINUTES = 5
+/** Number of timestamps from the start, the middle and the end of a skipped range that must be after the bound. */
+const TIME_SAMPLES = 100
 
 export interface TopicAccess {
   readonly client: KafkaClient
   readonly topic: string
+  readonly formats: PayloadFormats
   readonly signal: AbortSignal
 }
 
@@ -23,6 +29,7 @@ export interface ScanPlan {
   readonly log: readonly OffsetRange[]
   readonly ranges: readonly OffsetRange[]
   readonly keys: readonly string[] | null
+  /** The assumptions of the plan. Without notes, the plan has all matching records. */
   readonly notes: readonly string[]
 }
 
@@ -33,8 +40,8 @@ export async function planScan(
 ): Promise<ScanPlan> {
   const on = (column: string) => conditions.filter((condition) => condition.column === column)
   const log = await offsetsFrom(access, { type: 'earliest' })
-  // Producers set timestamps, so an old timestamp can follow a new one. Only the lower bound excludes offsets.
-  const timestampMs = boundsOf(on('_timestamp')).from - 1
+  const times = boundsOf(on('_timestamp'))
+  const timestampMs = times.from - 1
   const offsets = boundsOf(on('_offset'))
   const partitions = boundsOf(on('_partition'))
   const ranges = (timestampMs > 0 ? await offsetsFrom(access, { type: 'timestamp', timestampMs }) : log)
@@ -50,8 +57,52 @@ export async function planScan(
       to: Math.min(to, offsets.to),
     }))
   const keys = on('_key').find(({ operator }) => operator === 'in')?.values ?? null
-  const plan = { log, ranges, keys, notes: [] }
-  if (keys === null || ranges.length < 2 || countOffsets(ranges) < MIN_RECORDS_FOR_PARTITIONER) return plan
+  return skipOtherPartitions(
+    access,
+    await skipNewerRecords(access, { log, ranges, keys, notes: [] }, times.to),
+  )
+}
+
+/**
+ * Producers set timestamps, so an old timestamp can follow a new one, and Kafka cannot find the last record before a time.
+ * The plan skips newer records only if samples show no such timestamps.
+ */
+async function skipNewerRecords(access: TopicAccess, plan: ScanPlan, untilMs: number): Promise<ScanPlan> {
+  if (!Number.isSafeInteger(untilMs) || countOffsets(plan.ranges) < MIN_RECORDS_FOR_SAMPLES) return plan
+  const timestampMs = Math.max(0, untilMs) + MAX_LATE_MINUTES * 60_000
+  const newer = await offsetsFrom(access, { type: 'timestamp', timestampMs })
+  const endOf = ({ partition, from, to }: OffsetRange) =>
+    Math.min(to, Math.max(from, newer[partition]?.from ?? to))
+  const skipped = plan.ranges.map((range) => ({ ...range, from: endOf(range) }))
+  if (countOffsets(skipped) < MIN_RECORDS_FOR_SAMPLES) return plan
+  let isOrdered = true
+  for (const place of [0, 0.5, 1]) {
+    await readRanges({
+      ...access,
+      ranges: skipped.map(({ partition, from, to }) => {
+        const start = from + Math.floor(place * Math.max(0, to - from - TIME_SAMPLES))
+        return { partition, from: start, to: Math.min(to, start + TIME_SAMPLES) }
+      }),
+      visit: (record) => {
+        isOrdered &&= record.timestampMs > untilMs
+        return null
+      },
+    })
+    if (!isOrdered) return plan
+  }
+  return {
+    ...plan,
+    ranges: plan.ranges.map((range) => ({ ...range, to: endOf(range) })),
+    notes: [
+      `The read of ${access.topic} ended ${MAX_LATE_MINUTES} minutes after the time range, so it can miss records that arrived later. Write _timestamp::TIMESTAMP in the upper bound to read them too.`,
+    ],
+  }
+}
+
+async function skipOtherPartitions(access: TopicAccess, plan: ScanPlan): Promise<ScanPlan> {
+  const { log, ranges, keys } = plan
+  if (access.formats.key !== 'auto') return plan // the partitioner needs the bytes of the key
+  if (keys === null || ranges.length < 2 || countOffsets(ranges) < MIN_RECORDS_FOR_SAMPLES) return plan
   if (keys.some((key) => key.includes(MASK))) return plan // a masked key stands for many keys
   const samples = await sampleKeys(access, log)
   const places = keys.map((key) => locateKey({ key, partitioner: null, samples }, log.length))
@@ -61,6 +112,7 @@ export async function planScan(
     ...plan,
     ranges: ranges.filter(({ partition }) => places.some((place) => place.partition === partition)),
     notes: [
+      ...plan.notes,
       `Only the partition of each key was read, because the oldest and newest keys of ${access.topic} match the partitioner ${partitioner}. Use _key LIKE to read all partitions.`,
     ],
   }

@@ -2,20 +2,27 @@
 import { isUtf8 } from 'node:buffer'
 import type { RecordView } from '#broker'
 import type { SchemaKey } from '#broker/serde/schema-frame'
+import type { PayloadFormat, PayloadFormats } from '#contract/messages'
+import { decodeProtobuf } from '../decode-protobuf.ts'
 import { MASK, type Masker } from '../masker.ts'
+import { decodeAs } from '../payload-format.ts'
 import type { SchemaDecoders } from '../schema-decoders.ts'
 import { decodeWithSchema, findSchemaPayload, type SchemaPayload } from '../schema-payload.ts'
-import { declareSchema } from './declare-schema.ts'
+import { declareProtoFiles, declareSchema } from './declare-schema.ts'
 import { JsonScanner } from './json-scanner.ts'
 import type { TopicContent } from './topic-content.ts'
 
 const BUFFER_BYTES = 1024 * 1024
+const NO_SCHEMA_ID = {
+  reason: 'The value is binary and has no schema id. Select its format on the Messages tab of the topic.',
+}
 const NO_REGISTRY = { reason: 'The value is binary, and the connection has no schema registry.' }
 
 export interface LineOptions {
   /** Receives the shape of the values. */
   readonly content: TopicContent
   readonly schemas: SchemaDecoders | null
+  readonly formats: PayloadFormats
   /** Masks records before DuckDB receives them, so no expression can reveal a hidden value. */
   readonly masker: Masker | null
   /** Null accepts all keys. */
@@ -34,6 +41,8 @@ export class RecordLines {
 
   constructor(options: LineOptions) {
     this.#options = options
+    const format = options.formats.value
+    if (options.needsValues && typeof format === 'object') declareProtoFiles(options.content.shape, format)
   }
 
   /** No line is longer than this. */
@@ -43,9 +52,9 @@ export class RecordLines {
 
   /** Adds a record. If it returns a promise, a schema is loading: add the record again afterwards. */
   add(record: RecordView, partition: number): Promise<unknown> | null {
-    const { keys, needsValues, masker } = this.#options
-    const keyPayload = findSchemaPayload(record, 'key')
-    const payload = needsValues ? findSchemaPayload(record, 'value') : null
+    const { keys, needsValues, masker, formats } = this.#options
+    const keyPayload = formats.key === 'auto' ? findSchemaPayload(record, 'key') : null
+    const payload = needsValues && formats.value === 'auto' ? findSchemaPayload(record, 'value') : null
     const loading = this.#load(keyPayload?.key) ?? this.#load(payload?.key)
     if (loading !== null) return loading
     const key = this.#keyOf(record, keyPayload)
@@ -83,24 +92,32 @@ export class RecordLines {
   }
 
   #keyOf(record: RecordView, payload: SchemaPayload | null): string | null {
+    const { masker, formats } = this.#options
+    const bytes = record.key()
     const decoded =
-      payload && decodeWithSchema(payload, this.#options.schemas?.find(payload.key) ?? NO_REGISTRY)
-    const { masker } = this.#options
-    if (decoded === null || 'reason' in decoded) return textOf(record.key(), masker)
-    const text = decoded.text.startsWith('"') ? String(JSON.parse(decoded.text)) : decoded.text
+      bytes !== null && formats.key !== 'auto'
+        ? decodeSelected(bytes, formats.key, masker)
+        : payload && decodeWithSchema(payload, this.#options.schemas?.find(payload.key) ?? NO_REGISTRY)
+    if (decoded === null || 'reason' in decoded) return textOf(bytes, masker)
+    const text =
+      payload !== null && decoded.text.startsWith('"') ? String(JSON.parse(decoded.text)) : decoded.text
     return masker?.mask(text) ?? text
   }
 
   #valueOf(record: RecordView, payload: SchemaPayload | null): Buffer | { readonly reason: string } | null {
     if (payload === null) {
       const bytes = record.value()
-      return bytes === null || isUtf8(bytes) ? bytes : { reason: 'The value is binary and has no schema id.' }
+      const { formats, masker } = this.#options
+      if (bytes === null) return null
+      if (formats.value === 'auto') return isUtf8(bytes) ? bytes : NO_SCHEMA_ID
+      const selected = decodeSelected(bytes, formats.value, masker)
+      return 'text' in selected ? Buffer.from(selected.text) : selected
     }
     const decoder = this.#options.schemas?.find(payload.key) ?? NO_REGISTRY
     if ('reason' in decoder) return decoder
     const decoded = decodeWithSchema(payload, decoder)
     if ('reason' in decoded) return decoded
-    const message = decoder.codec.messageOf?.(payload.bytes) ?? ''
+    const message = decoder.codec.messageOf?.(payload.bytes) ?? null
     const name = `${payload.key} ${message}`
     if (!this.#declared.has(name)) declareSchema(this.#options.content.shape, decoder.schema, message)
     this.#declared.add(name)
@@ -120,9 +137,23 @@ export class RecordLines {
   }
 }
 
-/** Binary keys and headers become `0x…`, which SQL can cast to an integer. Masking hides them completely. */
+function decodeSelected(
+  bytes: Buffer,
+  format: Exclude<PayloadFormat, 'auto'>,
+  masker: Masker | null,
+): { readonly text: string } | { readonly reason: string } {
+  if (typeof format === 'object') return decodeProtobuf(bytes, format)
+  const text = format === 'hex' ? hexOf(bytes, masker) : decodeAs(bytes, format)
+  return text === null ? { reason: `The value does not have the selected format ${format}.` } : { text }
+}
+
 function textOf(bytes: Buffer | null, masker: Masker | null): string | null {
   if (bytes === null) return null
   if (bytes[0] !== 0 && isUtf8(bytes)) return masker?.mask(bytes.toString()) ?? bytes.toString()
+  return hexOf(bytes, masker)
+}
+
+/** Binary data becomes `0x…`, which SQL can cast to an integer. Masking hides it completely. */
+function hexOf(bytes: Buffer, masker: Masker | null): string {
   return masker === null ? `0x${bytes.toString('hex')}` : MASK
 }

@@ -46,9 +46,7 @@ export async function resolveTables(
     // Two uses of a topic see the same records, so the conditions of one use do not apply.
     tables.set(
       view,
-      earlier === undefined
-        ? table
-        : { ...table, demand: { conditions: [], needsValues: use.demand.needsValues } },
+      earlier === undefined ? table : { ...table, demand: { conditions: [], fields: use.demand.fields } },
     )
     edits.push({ start, end, text: use.hasAlias ? ` ${view} ` : ` ${view} AS ${quoteName(name)} ` })
   }

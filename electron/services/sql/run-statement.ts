@@ -48,7 +48,7 @@ export async function runStatement(call: RunCall, parts: RunParts): Promise<SqlR
       session,
       workFolder,
       totals,
-      maxDiskBytes: limits.diskBytes,
+      limits,
     }
     const tables = new Map<string, LoadedTable>()
     for (const [view, source] of Object.entries(call.sources))

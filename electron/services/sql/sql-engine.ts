@@ -27,6 +27,9 @@ const PROGRESS_INTERVAL_MS = 100
 const MAX_WAITING_RUNS = 32
 /** The speed of a smaller read is too inexact for an estimate. */
 const MIN_MEASURED_RECORDS = 10_000
+/** The speed for estimates before the first large read. */
+const ASSUMED_RECORDS_PER_MS = 300
+const ASSUMED_BYTES_PER_MS = 30_000
 const FUNCTIONS = `SELECT function_name, function_name || '(' || array_to_string(first(parameters), ', ') || ')', coalesce(any_value(description), '')
   FROM duckdb_functions() WHERE function_name SIMILAR TO '[a-z]\\w*' AND function_type <> 'pragma'
   AND function_name NOT SIMILAR TO '(icu|duckdb|pg|pragma)_.*' GROUP BY 1 ORDER BY 1`
@@ -134,18 +137,22 @@ export class SqlEngine {
     const { source, topic } = reader
     const plan = await planScan(reader, source.demand)
     const snapshot = snapshotsIn(folder).find(source.key)
-    const { recordCount } = chooseRead(source, plan, snapshot)
+    const { base, recordCount } = chooseRead(source, plan, snapshot)
     const totalCount = countOffsets(plan.log)
+    const sizeBytes =
+      source.sizeBytes && Math.round((source.sizeBytes * recordCount) / Math.max(1, totalCount))
     return {
       topic,
       partitionCount: plan.ranges.length,
       recordCount,
       skippedCount: Math.max(0, totalCount - chooseRead(source, plan, null).recordCount),
-      sizeBytes:
-        source.sizeBytes === null
-          ? null
-          : Math.round((source.sizeBytes * recordCount) / Math.max(1, totalCount)),
-      durationMs: this.#msPerRecord === null ? null : recordCount * this.#msPerRecord,
+      textOffset: source.demand.textOffset ?? null,
+      isExact: base !== null || plan.notes.length === 0,
+      sizeBytes,
+      durationMs:
+        this.#msPerRecord === null
+          ? recordCount / ASSUMED_RECORDS_PER_MS + (sizeBytes ?? 0) / ASSUMED_BYTES_PER_MS
+          : recordCount * this.#msPerRecord,
       snapshot: snapshot && {
         takenAtMs: snapshot.takenAtMs,
         newerCount: countOffsets(newerOffsets(plan.log, snapshot)),
@@ -158,6 +165,7 @@ export class SqlEngine {
       source,
       signal,
       topic: source.topic,
+      formats: source.formats,
       masker: source.address.masking === undefined ? null : new Masker(source.address.masking),
       client: this.#clients.clientFor(source.address),
       schemas: this.#schemasFor(source.address),

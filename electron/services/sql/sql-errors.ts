@@ -27,6 +27,8 @@ const EXPECTATIONS: readonly (readonly [RegExp, string])[] = [
   ],
 ]
 
+const CLAUSES = ['SELECT', 'FROM', 'WHERE', 'GROUP', 'HAVING', 'ORDER', 'LIMIT', 'JOIN']
+
 export function syntaxError(statement: EditedText, offset: number, message: string): AppError {
   const place = statement.originalOffset(offset)
   if (!message.startsWith('syntax error'))
@@ -37,11 +39,35 @@ export function syntaxError(statement: EditedText, offset: number, message: stri
   const start = `Syntax error at ${found === undefined ? 'the end of the statement' : `“${found}”`}.`
   if (found === '-')
     return errorAt(place, `${start} A name with a dash needs double quotes, for example "dead-letters".`)
+  // The parser reads a misspelled keyword as an alias, and fails at the next token.
+  for (const token of tokens.slice(Math.max(0, before.length - 1), before.length + 1)) {
+    const keyword = CLAUSES.find((clause) => isMisspelled(token.text.toUpperCase(), clause))
+    if (
+      keyword !== undefined &&
+      tokens.at(-1) !== token &&
+      !/^(from|join|as|\.)$/i.test(tokens[tokens.indexOf(token) - 1]?.text ?? '')
+    )
+      return errorAt(
+        statement.originalOffset(token.start),
+        `Syntax error at “${token.text}”. Did you mean ${keyword}?`,
+      )
+  }
   const count = (sign: string) => before.filter((text) => text === sign).length
   const other = `a comma, an operator or ${count('(') > count(')') ? 'a closing parenthesis' : 'the next clause'} after “${before.at(-1)}”`
   return errorAt(
     place,
     `${start} Expected ${EXPECTATIONS.find(([pattern]) => pattern.test(before.at(-1) ?? ''))?.[1] ?? other}.`,
+  )
+}
+
+/** True if one letter is missing, or two letters are exchanged. */
+function isMisspelled(word: string, keyword: string): boolean {
+  return (
+    word !== keyword &&
+    Array.from(keyword).some((letter, at) => {
+      const start = keyword.slice(0, at) + keyword.charAt(at + 1)
+      return [start, start + letter].some((changed) => word === changed + keyword.slice(at + 2))
+    })
   )
 }
 

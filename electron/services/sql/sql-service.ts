@@ -9,6 +9,7 @@ import { describeError, type Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
+import { AUTOMATIC_FORMATS, formatsKey, PayloadFormats } from '#contract/messages'
 import type { MaskingRules } from '#contract/settings'
 import {
   MAX_RESULT_ROWS,
@@ -19,6 +20,7 @@ import {
   type SqlStatement,
   type TopicScan,
 } from '#contract/sql'
+import type { WorkspaceStore } from '../../store/workspace-store.ts'
 import type { ClusterAccess } from '../cluster-access.ts'
 import type { JobRunner } from '../job-runner.ts'
 import { ServiceThread } from '../service-thread.ts'
@@ -51,13 +53,19 @@ const MASKING_NOTE =
 
 /** Replaces defaults. */
 export interface SqlOptions {
-  readonly filesFolder?: string
   readonly limits?: Partial<SqlLimits>
+}
+
+interface RunOptions extends SqlOptions {
+  readonly scope: SqlScope
+  readonly filesFolder: string
 }
 
 export interface SqlParts extends SqlOptions {
   readonly dataDirectory: string
   readonly access: ClusterAccess
+  /** Has the formats that the user has selected in the message browser. */
+  readonly workspace: Pick<WorkspaceStore, 'read'>
   /** Undefined while masking is off. */
   readonly masking: () => MaskingRules | undefined
   /** Returns the other services. The tables `kafka.*` use them. */
@@ -78,7 +86,7 @@ export class SqlService {
     this.#parts = parts
     this.#settings = {
       folder,
-      filesFolder: parts.filesFolder ?? path.join(folder, 'files'),
+      filesFolder: path.join(folder, 'files'),
       limits: { ...LIMITS, ...parts.limits },
     }
     this.#thread = new ServiceThread({ entry: 'sql-engine', contract: engineContract, logger: parts.logger })
@@ -90,7 +98,7 @@ export class SqlService {
     const queries = path.join(folder, 'queries')
     return {
       explain: (statement, context) => this.#explain(statement, context),
-      run: ({ scope, ...statement }, context) => this.#run(statement, scope, context),
+      run: ({ scope, ...statement }, context) => this.run(statement, { scope, filesFolder }, context),
       rows: async ({ runId, offset }, context) =>
         (await this.#engine()).rows({ ...this.#resultOf(runId), offset }, context),
       export: async ({ runId, format, file }, context) => {
@@ -101,7 +109,7 @@ export class SqlService {
       produce: (input, context) => this.#produce(input, context),
       columns: async (input, context) =>
         (await this.#engine()).columns(
-          this.#sourceOf({ ...input, topicId: null, demand: { conditions: [], needsValues: true } }),
+          await this.#sourceOf({ ...input, topicId: null, demand: { conditions: [], fields: null } }),
           context,
         ),
       catalog: async () => ({
@@ -157,21 +165,24 @@ export class SqlService {
     return (await this.#thread.client()).engine
   }
 
-  async #resolve(statement: SqlStatement, { signal }: CallContext) {
+  async #resolve(statement: SqlStatement, filesFolder: string, { signal }: CallContext) {
     const parsed = await (await this.#engine()).parse(statement, { signal })
     return resolveTables(parsed, {
       signal,
       services: this.#parts.services(),
       connectionId: statement.connectionId,
       statement: bindParameters(statement),
-      filesFolder: this.#settings.filesFolder,
+      filesFolder,
     })
   }
 
-  #sourceOf({ connectionId, topic, topicId, demand }: TopicTable): TopicSource {
+  async #sourceOf({ connectionId, topic, topicId, demand }: TopicTable): Promise<TopicSource> {
+    const stored = await this.#parts.workspace.read(formatsKey(connectionId, topic))
+    const formats = PayloadFormats.safeParse(JSON.parse(stored ?? 'null')).data ?? AUTOMATIC_FORMATS
     const address = this.#parts.access.address(connectionId)
     return {
-      key: JSON.stringify([connectionId, topic, topicId, address.masking]),
+      key: JSON.stringify([connectionId, topic, topicId, address.masking, formats]),
+      formats,
       address,
       topic,
       demand,
@@ -186,7 +197,7 @@ export class SqlService {
       .topics.stats({ connectionId: table.connectionId, names: [table.topic] }, context)
     // Without topic ids, a topic that was created again looks like the old topic. It is always read again, too.
     return {
-      ...this.#sourceOf(table),
+      ...(await this.#sourceOf(table)),
       mayBeCompacted: stats?.cleanupPolicy !== 'delete' || table.topicId === null,
       sizeBytes: stats?.sizeBytes ?? null,
     }
@@ -194,7 +205,9 @@ export class SqlService {
 
   async #explain(statement: SqlStatement, context: CallContext): Promise<TopicScan[]> {
     const scans: TopicScan[] = []
-    for (const table of (await this.#resolve(statement, context)).tables.values()) {
+    for (const table of (
+      await this.#resolve(statement, this.#settings.filesFolder, context)
+    ).tables.values()) {
       if ('state' in table) continue
       const source = await this.#sourceWithStats(table, context)
       scans.push(await (await this.#engine()).explain({ folder: this.#settings.folder, source }, context))
@@ -202,9 +215,10 @@ export class SqlService {
     return scans
   }
 
-  async *#run(
+  /** As `sql.run` of the contract. `npm run sql` passes its own folder and limits. */
+  async *run(
     statement: SqlStatement,
-    scope: SqlScope,
+    { scope, filesFolder, limits }: RunOptions,
     context: CallContext,
   ): AsyncGenerator<SqlProgress | SqlRun> {
     const { clock, services, logger } = this.#parts
@@ -232,7 +246,7 @@ export class SqlService {
     }
     let failure: string | null = 'The query was stopped.'
     try {
-      const { tables, edits } = await this.#resolve(statement, context)
+      const { tables, edits } = await this.#resolve(statement, filesFolder, context)
       const sources: Record<string, TopicSource | RowSource> = {}
       for (const [view, table] of tables) {
         if ('state' in table) {
@@ -248,13 +262,15 @@ export class SqlService {
           sources[view] = { columns: table.state.columns, rows, notes }
         } else
           sources[view] =
-            scope === 'snapshot' ? this.#sourceOf(table) : await this.#sourceWithStats(table, context)
+            scope === 'snapshot' ? await this.#sourceOf(table) : await this.#sourceWithStats(table, context)
       }
       if (started.maskingId !== this.#maskingId())
         throw new AppError('invalid-input', 'Masking was changed during the query. Run it again.')
       const maskingNotes = started.maskingId === undefined ? [] : [MASKING_NOTE]
       const call = {
-        ...this.#settings,
+        folder: this.#settings.folder,
+        filesFolder,
+        limits: { ...this.#settings.limits, ...limits },
         statement,
         scope,
         sources,

@@ -7,6 +7,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type RunningCluster, startCluster } from '#broker'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { formatsKey } from '#contract/messages'
+import { readLocalAddress } from '../../platform/local-address.ts'
 import { CALL, openSqlFixture, type SqlFixture } from '../../testing/sql-fixture.ts'
 import { KAFKA_TABLES } from './kafka-tables.ts'
 import { readRanges } from './read-ranges.ts'
@@ -88,7 +90,7 @@ describe('types', () => {
 
   async function encode(
     topic: string,
-    { type, text }: { type: 'AVRO' | 'PROTOBUF'; text: string },
+    { type, text }: { type: 'AVRO' | 'PROTOBUF' | 'JSON'; text: string },
     lines: readonly string[],
   ) {
     const response = await fetch(`${cluster.schemaRegistry}/subjects/${topic}-value/versions`, {
@@ -157,6 +159,46 @@ describe('types', () => {
     ])
   })
 
+  it.each([
+    ['AVRO', JSON.stringify(AVRO)],
+    ['PROTOBUF', PROTOBUF],
+    ['JSON', '{"properties":{"sizes":{"type":"array","items":{"type":["null","integer"]}}}}'],
+  ] as const)('gives an empty topic the columns of its %s subject', async (type, text) => {
+    await fill(`empty_${type}`, await encode(`empty_${type}`, { type, text }, []))
+    expect(await app.run(`SELECT sizes FROM empty_${type}`)).toMatchObject({
+      rows: [],
+      columns: [{ type: 'BIGINT[]' }],
+    })
+  })
+
+  it('uses the formats and .proto files of the message browser', async () => {
+    await fill('own', [{ key: Buffer.from([0, 0, 1, 0]), value: Buffer.from([0x10, 0x81, 0x01]) }])
+    expect((await app.run('FROM own')).notes.join()).toContain('Select its format')
+    const formats = {
+      key: 'int32',
+      value: { files: [{ name: 'row.proto', text: PROTOBUF }], message: 'Row' },
+    }
+    await app.services.workspace.write(
+      { values: { [formatsKey(app.connectionId, 'own')]: JSON.stringify(formats) } },
+      CALL,
+    )
+    expect(await app.run('SELECT _key, big + 1 FROM own', { scope: 'snapshot' })).toMatchObject({
+      rows: [['256', '-64']],
+      notes: [],
+    })
+  })
+
+  it('converts the fields that a statement uses', async () => {
+    await fill('wide', ['{}', '{"Id":1,"a":{"b":"x"},"c":2,"_key":3}'])
+    for (const [select, expected] of [
+      ['a.b || c.abs() FROM wide w', 'x2'],
+      ['w.ID + "value._key" FROM wide w', '4'],
+      ["to_json(w) ->> 'c' FROM wide w", '2'],
+      ['count(*) FROM wide w JOIN (SELECT 2 AS c) USING (c)', '1'],
+    ] as const)
+      expect(await rowsOf(`SELECT ${select} WHERE w._offset = 1`), select).toEqual([[expected]])
+  })
+
   it('widens types, keeps invalid records, and reports both', async () => {
     await fill('mixed.v1', [
       '{"a":1,"b":1,"_key":7}',
@@ -194,6 +236,8 @@ describe('reading', () => {
     ],
     ['SELECT count(n) FROM events WHERE _timestamp > current_date - 1', '0', 0],
     ['SELECT count(n) FROM (FROM events LIMIT 7)', '7', 7],
+    ['SELECT count(m) FROM (SELECT abs(n) + 1 AS m FROM events LIMIT 7 OFFSET 2)', '7', 9],
+    ['SELECT count(*) OVER () FROM events LIMIT 1', '12000', EVENT_COUNT],
     ['SELECT count(*) FROM events LIMIT 1', '12000', EVENT_COUNT],
     ['SELECT count(*) FROM events WHERE _offset < 1.4 AND (_offset = 0 OR _partition = 1)', '4', EVENT_COUNT],
     ['SELECT count(*) FROM events a, events b WHERE a._offset = 0 AND b._offset = 1', '9', EVENT_COUNT],
@@ -207,6 +251,31 @@ describe('reading', () => {
     })
     expect(result).toMatchObject({ rows: [['120']], notes: [expect.stringContaining('murmur2')] })
     expect(result.readRecords).toBeLessThan(EVENT_COUNT / 2)
+  })
+
+  it('ends the read after a time range, unless the timestamps are out of order', async () => {
+    const text = "SELECT count(*) FROM events WHERE _timestamp < '2024-01-01 00:01:00'"
+    expect(await app.run(text)).toMatchObject({
+      rows: [['60']],
+      readRecords: 360,
+      notes: [expect.stringContaining('arrived later')],
+    })
+    expect(
+      await app.services.sql.explain({ connectionId: app.connectionId, text, parameters: {} }, CALL),
+    ).toMatchObject([
+      { skippedCount: EVENT_COUNT - 360, isExact: false, textOffset: text.indexOf('_timestamp') },
+    ])
+    expect(await app.run(text.replace(' <', '::TIMESTAMP <'))).toMatchObject({
+      readRecords: EVENT_COUNT,
+      notes: [],
+    })
+    await fill(
+      'late',
+      Array.from({ length: EVENT_COUNT }, (_, n) => ({
+        timestampMs: START_MS + ((n + 1) % EVENT_COUNT) * 1_000,
+      })),
+    )
+    expect(await app.run(text.replace('events', 'late'))).toMatchObject({ rows: [['60']], notes: [] })
   })
 
   it('reports that only the newest records were used', async () => {
@@ -284,6 +353,7 @@ describe('reading', () => {
         'WITH RECURSIVE r(n) AS (SELECT 1 UNION SELECT n + 1 FROM r WHERE n < 2) FROM (WITH orders AS (FROM Orders WHERE id = 2) SELECT n FROM orders JOIN r ON id = n); -- end',
       ),
     ).toEqual([['2']])
+    expect((await rowsOf('show tables;')).flat()).toContain('orders')
     expect((await rowsOf('DESCRIBE orders'))[0]?.slice(0, 2)).toEqual(['id', 'BIGINT'])
   })
 })
@@ -357,6 +427,20 @@ describe('results', () => {
     ]
     expect((await promisify(execFile)(process.execPath, args)).stdout).toBe('1,Gent\n2,"Wien, ""AT"""\n')
   })
+
+  it('runs the query of a terminal in the open app, but only with its token', async () => {
+    await app.serveTerminal()
+    const text = "SELECT city, repeat('é', 100000) FROM orders JOIN 'ids.csv' USING (id)"
+    fs.writeFileSync(path.join(app.dataDirectory, 'ids.csv'), 'id\n1\n')
+    const env = { ...process.env, INIT_CWD: app.dataDirectory, LOUPE_HOME: app.dataDirectory }
+    const args = ['electron/sql.ts', text, '--format=csv', '--connection=Shop']
+    expect((await promisify(execFile)(process.execPath, args, { env })).stdout).toBe(
+      `Gent,${'é'.repeat(100_000)}\n`,
+    )
+    expect((await app.services.sql.history({}, CALL))[0]?.text).toBe(text)
+    const url = `http://127.0.0.1:${readLocalAddress(app.dataDirectory)?.sqlPort?.port}/sql`
+    expect((await fetch(url, { method: 'POST' })).status).toBe(401)
+  })
 })
 
 describe('bad input', () => {
@@ -370,7 +454,8 @@ describe('bad input', () => {
     ['SELECT ^o.citi FROM orders o', 'Did you mean city?'],
     ["FROM ^enable_logging(storage = 'file', storage_path = '/log')", 'not available'],
     ["SELECT (FROM ^query('SELECT 1'))", 'not available'],
-    ['^SHOW TABLES', 'kafka.topics'],
+    ['^SHOW DATABASES', 'SHOW TABLES'],
+    ['SELECT * ^form orders', 'Did you mean FROM?'],
     ['SELECT ^:other', 'needs a value'],
     ["^COPY (SELECT 1) TO 'x.csv'", 'Only SELECT'],
     ['SELECT 1; ^INSTALL httpfs', 'one statement'],
@@ -406,6 +491,19 @@ describe('bad input', () => {
     const result = await app.run('SELECT a.n FROM events a, events b, events c')
     expect(result).toMatchObject({ rowCount: 15_000, isTruncated: true })
     expect(await app.services.sql.rows({ runId: result.runId, offset: 14_998 }, CALL)).toHaveLength(2)
+  })
+
+  it('spills to disk at the memory limit, and reports a query that does not fit', async () => {
+    const memoryBytes = 32 * 1024 ** 2
+    const large =
+      'WITH t AS MATERIALIZED (SELECT range AS n FROM range(6000000)) SELECT max(n), (SELECT min(n) FROM t) FROM t'
+    const withDisk = await openSqlFixture(cluster, { limits: { memoryBytes } })
+    await expect(withDisk.run('SELECT list(range) FROM range(50000000)')).rejects.toThrow('more memory')
+    expect((await withDisk.run(large)).rows).toEqual([['5999999', '0']])
+    await withDisk.close()
+    const withoutDisk = await openSqlFixture(cluster, { limits: { memoryBytes, diskBytes: 1_000_000 } })
+    await expect(withoutDisk.run(large)).rejects.toThrow('more memory')
+    await withoutDisk.close()
   })
 
   it('stops at the limits for time and disk space', async () => {

@@ -14,6 +14,9 @@ export interface SyntaxNode {
   readonly column_names?: readonly string[]
   readonly using_columns?: readonly string[]
   readonly function_name?: string
+  /** Before a function, these names can be a column: `o.city.upper()`. */
+  readonly catalog?: string
+  readonly schema?: string
   readonly function?: SyntaxNode
   readonly ref_type?: string
   readonly cte_name?: string
@@ -46,6 +49,8 @@ export interface Condition<Value> {
   readonly column: string
   readonly operator: Operator
   readonly values: readonly Value[]
+  /** The position of the column in the statement, in bytes. */
+  readonly location: number
 }
 
 /** Each operator, and the operator for exchanged operands. */
@@ -80,20 +85,28 @@ export function tableNodes(node: SyntaxNode, defined: readonly string[] = []): S
   return [...tables, ...childrenOf({ ...node, cte_map: null }).flatMap((child) => tableNodes(child, names))]
 }
 
-/** Returns false if the statement certainly uses no field of a value. */
-export function needsValues(root: SyntaxNode): boolean {
+/** Returns all names in the statement that can be fields of a value, in lower case. Null if it can use any field. */
+export function fieldsOf(root: SyntaxNode): string[] | null {
   const aliases = tableNodes(root).map(aliasOf)
-  return allNodes(root).some((node) => {
-    if (node.class === 'COLUMN_REF') return !aliases.some((alias) => recordColumn(node, alias, true) !== null)
-    const hasNames = Boolean(node.using_columns?.length || node.column_name_alias?.length)
-    return (
-      hasNames ||
+  const fields = new Set<string>()
+  for (const node of allNodes(root)) {
+    const path = (node.column_names ?? [node.catalog, node.schema]).flatMap(
+      (name) => name?.toLowerCase() || [],
+    )
+    const isWholeRow = aliases.includes(path.at(-1) ?? '')
+    const usesPositions = node.class === 'POSITIONAL_REFERENCE' || Boolean(node.column_name_alias?.length)
+    if (
+      isWholeRow ||
+      usesPositions ||
       node.class === 'STAR' ||
-      node.class === 'POSITIONAL_REFERENCE' ||
       node.ref_type === 'NATURAL' ||
       node.type === 'PIVOT'
     )
-  })
+      return null
+    if (aliases.some((alias) => recordColumn(node, alias, true) !== null)) continue
+    for (const name of [...path, ...(node.using_columns ?? [])]) fields.add(name.toLowerCase())
+  }
+  return [...fields]
 }
 
 /** Returns the conditions of the WHERE clause on `_key`, `_offset` and the other columns of records. */
@@ -107,7 +120,9 @@ export function conditionsOf(root: SyntaxNode, table: SyntaxNode): Condition<Syn
   ) => {
     const column = operand && recordColumn(operand, aliasOf(table), select.from_table === table)
     const values = operands.filter((value) => value !== undefined)
-    return column && values.every(isConstant) ? [{ column, operator, values }] : []
+    return column && values.every(isConstant)
+      ? [{ column, operator, values, location: operand.query_location ?? 0 }]
+      : []
   }
   const find = (node: SyntaxNode): Condition<SyntaxNode>[] => {
     const { type, children = [] } = node
@@ -123,19 +138,27 @@ export function conditionsOf(root: SyntaxNode, table: SyntaxNode): Condition<Syn
   return find(select.where_clause)
 }
 
-/** Returns the number of records that are enough for the statement, if any records of the table are. */
-export function limitOf(root: SyntaxNode, table: SyntaxNode): number | undefined {
+/** The number of records that a LIMIT needs. It applies only if all `functions` are scalar functions. */
+export interface Limit {
+  readonly count: number
+  readonly functions: readonly string[]
+  readonly node: SyntaxNode
+}
+
+/** Returns undefined if the statement filters, groups or sorts the records before its LIMIT. */
+export function limitOf(root: SyntaxNode, table: SyntaxNode): Limit | undefined {
   const select = allNodes(root).find((node) => node.from_table === table)
   const [modifier] = select?.modifiers ?? []
-  if (select === undefined || modifier?.type !== 'LIMIT_MODIFIER' || modifier.offset) return undefined
+  if (select === undefined || modifier?.type !== 'LIMIT_MODIFIER' || !modifier.limit) return undefined
   const isFiltered = [select.where_clause, select.having, select.qualify, select.sample, table.sample].some(
     Boolean,
   )
   const isGrouped = Boolean(select.group_sets?.length) || select.aggregate_handling !== 'STANDARD_HANDLING'
-  // A function can be an aggregate.
-  const hasFunctions = allNodes(select.select_list ?? []).some((node) => node.function_name !== undefined)
-  const limit = modifier.limit?.value?.value
-  return isFiltered || isGrouped || hasFunctions || typeof limit !== 'number' ? undefined : limit
+  const functions = allNodes(select.select_list ?? []).flatMap((node) => node.function_name ?? [])
+  const limit = modifier.limit.value?.value
+  const offset = modifier.offset ? modifier.offset.value?.value : 0
+  if (isFiltered || isGrouped || typeof limit !== 'number' || typeof offset !== 'number') return undefined
+  return { count: limit + offset, functions, node: modifier.limit }
 }
 
 /** The conditions reject NULL, so they also apply to outer joins. In ASOF and POSITIONAL joins, other rows would match. */

@@ -46,12 +46,22 @@ export function columnsOf({ shape, textCount }: TopicContent): (SqlColumn & { re
   return [...fields, ...(textCount > 0 || fields.length === 0 ? [TEXT_COLUMN] : []), ...RECORD_COLUMNS]
 }
 
-/** Returns a query for the lines in a file. */
-export function selectLines(content: TopicContent, file: string, maxLineBytes: number): string {
-  const columns = columnsOf(content).map(
-    ({ name, type, source }) => `CAST(${source} AS ${type}) AS ${quoteName(name)}`,
-  )
-  const value = content.shape.fields.length === 0 ? 'JSON' : structOf(content.shape, 'reading')
+/** Returns a query for the lines in a file. It converts only the `fields` of `Demand`. */
+export function selectLines(
+  content: TopicContent,
+  { file, maxLineBytes }: { readonly file: string; readonly maxLineBytes: number },
+  fields: readonly string[] | null,
+): string {
+  const all = columnsOf(content)
+  const isUsed = (_: unknown, index: number) =>
+    fields === null ||
+    index >= content.shape.fields.length ||
+    fields.includes(all[index]?.name.toLowerCase() ?? '')
+  const columns = all
+    .filter(isUsed)
+    .map(({ name, type, source }) => `CAST(${source} AS ${type}) AS ${quoteName(name)}`)
+  const shape = { ...content.shape, fields: content.shape.fields.filter(isUsed) }
+  const value = shape.fields.length === 0 ? 'JSON' : structOf(shape, 'reading')
   // The scanner has checked the lines. `ignore_errors` only accepts objects that have the same key twice.
   return `SELECT ${columns.join(', ')} FROM read_json(${quoteText(file)}, format = 'newline_delimited', ignore_errors = true,
     maximum_object_size = ${maxLineBytes}, hive_partitioning = false, columns = {k: 'VARCHAR', p: 'INTEGER', o: 'BIGINT', t: 'BIGINT',

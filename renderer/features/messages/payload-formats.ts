@@ -1,6 +1,6 @@
 /** How the keys and values of a topic are decoded. The choice is kept on disk for each topic. */
 import { useCallback, useState } from 'react'
-import { AUTOMATIC_FORMATS, type PayloadFormat, PayloadFormats } from '#contract/messages'
+import { AUTOMATIC_FORMATS, formatsKey, type PayloadFormat, PayloadFormats } from '#contract/messages'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { readStored, writeStored } from '../../lib/local-store.ts'
 
@@ -31,7 +31,7 @@ export interface TopicFormats {
 }
 
 export function useTopicFormats(topic: string): TopicFormats {
-  const key = `formats.${useConnectionId()}.${topic}`
+  const key = formatsKey(useConnectionId(), topic)
   const [formats, setState] = useState(() => readStored(key, parseFormats) ?? AUTOMATIC_FORMATS)
   const setFormats = useCallback(
     (next: PayloadFormats) => {

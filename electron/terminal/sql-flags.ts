@@ -1,10 +1,10 @@
 /** The command line of `npm run sql`. */
 import { parseArgs } from 'node:util'
 import { describeError } from '#broker/base/logger'
-import { dataDirectoryOption, integerOption, UsageError } from './options.ts'
-import { defaultDataDirectory } from './platform/data-directory.ts'
+import { dataDirectoryOption, integerOption, UsageError } from '../options.ts'
+import { defaultDataDirectory } from '../platform/data-directory.ts'
 
-export const SQL_HELP = `Usage: npm run --silent sql -- "SELECT ..." [flags]
+export const SQL_HELP = `Usage: npm run sql -- "SELECT ..." [flags]
 
   --connection NAME       a connection that is saved in the app (default: the local cluster)
   --bootstrap HOST:PORT   a cluster without TLS and SASL
@@ -18,6 +18,7 @@ export const SQL_HELP = `Usage: npm run --silent sql -- "SELECT ..." [flags]
   --data-dir DIRECTORY    the data directory of the app
 
 Queries can read files in the current directory. Notes and errors go to stderr.
+While the app is open, it runs the query with its passwords and snapshots.
 `
 
 const TEXT = { type: 'string' } as const

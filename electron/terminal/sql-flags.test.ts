@@ -1,5 +1,5 @@
 import { expect, it } from 'vitest'
-import { UsageError } from './options.ts'
+import { UsageError } from '../options.ts'
 import { parseSqlFlags } from './sql-flags.ts'
 
 it.each([

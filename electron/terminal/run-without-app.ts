@@ -1,0 +1,100 @@
+/** Runs a query with the services of the app in a temporary directory, so that the app can start at any time. */
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { silentLogger } from '#broker/base/logger'
+import { type ConnectionInput, NO_CONNECTION_SECURITY, SecurityProtocol } from '#contract/connections'
+import type { CallContext } from '#contract/define'
+import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { createApp } from '../compose.ts'
+import { createHeadlessPlatform } from '../platform/headless/headless-platform.ts'
+import type { LocalAddress } from '../platform/local-address.ts'
+import type { TerminalOutput, TerminalQuery } from './terminal-query.ts'
+
+const COPIED_FILES = ['connections.json', 'secrets.json', 'settings.json', 'workspace']
+
+/** `address` replaces the local cluster. */
+export async function* runWithoutApp(
+  query: TerminalQuery,
+  {
+    address,
+    dataDirectory,
+    ...context
+  }: CallContext & { readonly address: LocalAddress; readonly dataDirectory: string },
+): AsyncGenerator<TerminalOutput> {
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-sql-'))
+  for (const name of COPIED_FILES) {
+    const file = path.join(dataDirectory, name)
+    if (fs.existsSync(file))
+      fs.cpSync(file, path.join(folder, name), {
+        recursive: true,
+        dereference: true,
+        filter: (source) => !source.endsWith('.tmp'),
+      })
+  }
+  const platform = createHeadlessPlatform({ dataDirectory, notice: null })
+  let hasLockedSecrets = false
+  const decrypt = (text: string) =>
+    platform.secretCipher.decrypt(text).catch((error: unknown) => {
+      hasLockedSecrets = true
+      throw error
+    })
+  const app = await createApp({
+    platform: { ...platform, dataDirectory: folder, secretCipher: { ...platform.secretCipher, decrypt } },
+    logger: silentLogger,
+    isDemoAllowed: false,
+    printNotice: () => {},
+    sql: { limits: { snapshotBytes: 0 } },
+  })
+  try {
+    const { connections } = app.services
+    const local = (await connections.list({}, context)).find(({ id }) => id === LOCAL_CONNECTION_ID)
+    const isLocal = [undefined, local?.id, local?.name].includes(query.connection)
+    const connection = isLocal
+      ? (await connections.save(connectionTo(address), context)).id
+      : query.connection
+    for await (const output of app.runTerminalQuery({ ...query, connection }, context)) {
+      yield output
+      if (output.exitCode === 1 && hasLockedSecrets && !isLocal)
+        yield {
+          notice:
+            'Only the app can read the keychain. If the connection needs a password, open the app first.',
+        }
+    }
+  } finally {
+    await app.dispose()
+    fs.rmSync(folder, { recursive: true, force: true })
+  }
+}
+
+function connectionTo({ bootstrapServers, schemaRegistry, propertiesFile }: LocalAddress): ConnectionInput {
+  return {
+    bootstrapServers,
+    schemaRegistry,
+    name: `The cluster at ${bootstrapServers}`,
+    color: 0,
+    environment: 'development',
+    guard: 'readOnly',
+    ...(propertiesFile === undefined
+      ? { security: NO_CONNECTION_SECURITY, secrets: {} }
+      : adminLogin(propertiesFile)),
+  }
+}
+
+/** Reads the files of a secured local cluster (`docs/internals/security.md`). */
+function adminLogin(propertiesFile: string): Pick<ConnectionInput, 'security' | 'secrets'> {
+  const pathOf = (name: string) => path.join(path.dirname(propertiesFile), name)
+  const protocol = SecurityProtocol.parse(
+    /^security\.protocol=(\w+)/m.exec(fs.readFileSync(propertiesFile, 'utf8'))?.[1],
+  )
+  return {
+    security: {
+      ...NO_CONNECTION_SECURITY,
+      protocol,
+      username: 'admin',
+      trustStore: pathOf('ca.pem'),
+      keyStore: pathOf('admin.pem'),
+    },
+    secrets: { password: fs.readFileSync(pathOf('passwords'), 'utf8').split('\n')[0] },
+  }
+}

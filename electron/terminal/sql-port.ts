@@ -1,0 +1,81 @@
+/**
+ * The port on 127.0.0.1 on which the open app runs the queries of `npm run sql`. Passwords stay in the app. A request needs
+ * the token of this start. The response has one line of JSON for each `TerminalOutput`.
+ */
+import { randomBytes } from 'node:crypto'
+import http from 'node:http'
+import { describeError, type Logger } from '#broker/base/logger'
+import { HttpError } from '#broker/http/http-error'
+import type { HttpRequest } from '#broker/http/http-request'
+import { openHttpServer } from '#broker/http/http-server'
+import type { CallContext } from '#contract/define'
+import { AppError } from '#contract/errors'
+import { type RunTerminalQuery, TerminalOutput, TerminalQuery } from './terminal-query.ts'
+
+const PATH = '/sql'
+/** Time for the app to accept a query. The query itself has other limits. */
+const ACCEPT_TIMEOUT_MS = 30_000
+
+export async function openSqlPort(run: RunTerminalQuery, logger: Logger) {
+  const token = randomBytes(24).toString('base64url')
+  const handle = async (request: HttpRequest) => {
+    const query = TerminalQuery.safeParse(await request.json())
+    if (!query.success) throw new HttpError(400, 'The query is invalid.')
+    return { body: linesOf(run(query.data, { signal: request.signal })) }
+  }
+  const server = await openHttpServer({
+    port: 0,
+    routes: [{ method: 'POST', path: PATH, handle }],
+    origins: 'none',
+    token,
+    logger,
+  })
+  return { address: { port: server.port, token }, close: () => server.close() }
+}
+
+/** Runs a query in the open app. Closing the connection cancels the query. */
+export async function* runInApp(
+  query: TerminalQuery,
+  { port, token, signal }: CallContext & { readonly port: number; readonly token: string },
+): AsyncGenerator<TerminalOutput> {
+  const headers = { authorization: `Bearer ${token}` }
+  const request = http.request({
+    host: '127.0.0.1',
+    port,
+    path: PATH,
+    method: 'POST',
+    headers,
+    signal,
+    agent: false,
+  })
+  request.setTimeout(ACCEPT_TIMEOUT_MS, () => request.destroy(new AppError('timeout', 'no response')))
+  try {
+    const response = await new Promise<http.IncomingMessage>((resolve, reject) => {
+      request.on('response', resolve).on('error', reject).end(JSON.stringify(query))
+    })
+    request.setTimeout(0)
+    if (response.statusCode !== 200) throw new AppError('invalid-input', `HTTP status ${response.statusCode}`)
+    let line = ''
+    for await (const chunk of response.setEncoding('utf8')) {
+      const [first = '', ...others] = String(chunk).split('\n')
+      line += first
+      for (const next of others) {
+        yield TerminalOutput.parse(JSON.parse(line))
+        line = next
+      }
+    }
+  } catch (error) {
+    if (!signal.aborted)
+      yield {
+        notice: `The app did not complete the query (${describeError(error)}). Run it again.`,
+        exitCode: 1,
+      }
+  } finally {
+    request.destroy()
+  }
+}
+
+async function* linesOf(outputs: AsyncIterable<TerminalOutput>): AsyncGenerator<string> {
+  yield '{}\n' // sends the headers before a long query
+  for await (const output of outputs) yield `${JSON.stringify(output)}\n`
+}

@@ -1,0 +1,85 @@
+/** A query of `npm run sql` and its output. The query runs in the open app, or in the process of the command. */
+import { z } from 'zod'
+import type { AppServices } from '#contract'
+import type { CallContext } from '#contract/define'
+import { AppError } from '#contract/errors'
+import { SqlScope, SqlStatement } from '#contract/sql'
+import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
+import type { SqlService } from '../services/sql/sql-service.ts'
+import { outputFormat } from './sql-output.ts'
+
+const MAX_ROWS = 100_000_000
+
+export const TerminalQuery = SqlStatement.omit({ connectionId: true }).extend({
+  /** A name or an id. Default: the local cluster. */
+  connection: z.string().optional(),
+  scope: SqlScope,
+  format: z.enum(['table', 'csv', 'json']),
+  hasHeader: z.boolean(),
+  filesFolder: z.string(),
+  limits: z.partialRecord(z.enum(['memoryBytes', 'timeoutMs']), z.int().positive()),
+})
+export type TerminalQuery = z.infer<typeof TerminalQuery>
+
+/** The last item of a complete output has the exit code. */
+export const TerminalOutput = z
+  .object({ stdout: z.string(), notice: z.string(), exitCode: z.int() })
+  .partial()
+export type TerminalOutput = z.infer<typeof TerminalOutput>
+
+export type RunTerminalQuery = (query: TerminalQuery, context: CallContext) => AsyncIterable<TerminalOutput>
+
+interface QueryParts extends CallContext, Pick<AppServices, 'connections'> {
+  readonly sql: SqlService
+}
+
+/** Reports a failed query with a notice and the exit code 1. */
+export async function* runTerminalQuery(
+  query: TerminalQuery,
+  parts: QueryParts,
+): AsyncGenerator<TerminalOutput> {
+  try {
+    yield* resultOf(query, parts)
+  } catch (error) {
+    if (parts.signal.aborted) return
+    if (!(error instanceof AppError)) throw error
+    const { offset } = error.detail
+    const lines = typeof offset === 'number' ? query.text.slice(0, offset).split('\n') : null
+    const place = lines === null ? '' : `Line ${lines.length}, column ${(lines.at(-1)?.length ?? 0) + 1}: `
+    yield { notice: place + error.message, exitCode: 1 }
+  }
+}
+
+async function* resultOf(
+  query: TerminalQuery,
+  { sql, connections, ...context }: QueryParts,
+): AsyncGenerator<TerminalOutput> {
+  const { text, parameters, scope, filesFolder, connection = LOCAL_CONNECTION_ID } = query
+  const profiles = await connections.list({}, context)
+  const profile =
+    profiles.find(({ name }) => name === connection) ?? profiles.find(({ id }) => id === connection)
+  if (profile === undefined)
+    throw new AppError(
+      'not-found',
+      `The connection ${connection} does not exist. The connections are: ${profiles.map(({ name }) => name).join(', ')}.`,
+    )
+  const statement = { connectionId: ConnectionId.parse(profile.id), text, parameters }
+  const limits = { ...query.limits, resultRows: MAX_ROWS }
+  for await (const run of sql.run(statement, { scope, filesFolder, limits }, context)) {
+    if (!('result' in run) || run.result === null) continue
+    const { columns, rowCount, notes, isTruncated } = run.result
+    let offset = 0
+    let rows = await sql.service.rows({ runId: run.id, offset }, context)
+    const format = outputFormat(query, columns, rows)
+    yield { stdout: format.start }
+    while (rows.length > 0) {
+      yield { stdout: rows.map((row, index) => format.row(row, offset + index)).join('') }
+      offset += rows.length
+      rows = offset < rowCount ? await sql.service.rows({ runId: run.id, offset }, context) : []
+    }
+    yield { stdout: format.end }
+    for (const notice of notes) yield { notice }
+    if (isTruncated) yield { notice: `The result was cut at the limit of ${rowCount} rows.` }
+    yield { exitCode: 0 }
+  }
+}
