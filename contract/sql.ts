@@ -82,7 +82,12 @@ export const SqlRun = SqlStatement.extend({
 export type SqlRun = z.infer<typeof SqlRun>
 
 /** The current step of a run. `totalRecords` is 0 for steps that read no records. */
-export const SqlProgress = z.object({ step: z.string(), doneRecords: z.number(), totalRecords: z.number() })
+export const SqlProgress = z.object({
+  step: z.string(),
+  doneRecords: z.number(),
+  totalRecords: z.number(),
+  recordsPerSec: z.number().optional(),
+})
 export type SqlProgress = z.infer<typeof SqlProgress>
 
 /** File formats for results. */

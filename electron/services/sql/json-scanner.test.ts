@@ -18,7 +18,7 @@ describe('JsonScanner', () => {
     [['1', '"text", invalid'], 'BIGINT'],
   ])('gives %j the type %s', (values, type) => {
     const shape = emptyShape()
-    for (const value of values) new JsonScanner().scan(Buffer.from(`{"a":${value}}`), shape)
+    for (const value of values) new JsonScanner(shape).scan(Buffer.from(`{"a":${value}}`))
     expect(typeOf(shape)).toBe(`STRUCT("a" ${type})`)
   })
 
@@ -29,7 +29,7 @@ describe('JsonScanner', () => {
         const at = position % (json.length + 1)
         const text = `{"a":${json.slice(0, at)}${sign}${json.slice(at + 1)}}`
         const parse = expect(() => JSON.parse(text))
-        if (new JsonScanner().scan(Buffer.from(text), emptyShape()) === null) parse.toThrow()
+        if (new JsonScanner(emptyShape()).scan(Buffer.from(text)) === null) parse.toThrow()
         else parse.not.toThrow()
       }),
       { seed: 1, numRuns: 1_000 },
@@ -37,6 +37,6 @@ describe('JsonScanner', () => {
   })
 
   it('rejects very deep values without a stack overflow', () => {
-    expect(new JsonScanner().scan(Buffer.from(`{"a":${'['.repeat(50_000)}`), emptyShape())).toBeNull()
+    expect(new JsonScanner(emptyShape()).scan(Buffer.from(`{"a":${'['.repeat(50_000)}`))).toBeNull()
   })
 })

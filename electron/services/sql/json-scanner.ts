@@ -2,7 +2,8 @@
  * Checks JSON values and adds them to a shape. It reads bytes and creates no objects, so that the types of the columns
  * can come from all records instead of a sample. `JSON.parse` would also round numbers.
  */
-import { fieldOf, itemsOf, Kind, MAX_TYPED_DEPTH, type Shape } from './shape.ts'
+import { DOUBLE_DIGITS, fieldOf, itemsOf, Kind, MAX_TYPED_DEPTH, type Shape } from './shape.ts'
+import { shapePattern } from './shape-pattern.ts'
 
 const QUOTE = 0x22
 const BACKSLASH = 0x5c
@@ -20,8 +21,10 @@ const CLOSE_LIST = 0x5d
 /** The position after invalid JSON. */
 const INVALID = -1
 const MAX_DEPTH = 200
-/** DOUBLE keeps this number of digits of every number. */
-const DOUBLE_DIGITS = 15
+/** The scanner creates a pattern after this number of values, and again each time the number of scanned values doubles. */
+const FIRST_PATTERN_SCANS = 256
+/** Limits the memory for backtracking. */
+const MAX_MATCHED_BYTES = 64 * 1024
 const MAX_TIME_LENGTH = 35
 const NUMBER = /^-?(0|[1-9]\d*)(?:\.(\d+))?(?:[eE]([+-]?\d+))?$/
 const TIME =
@@ -32,24 +35,39 @@ const ESCAPE =
 const MAX_ESCAPE_LENGTH = 12
 
 export class JsonScanner {
+  readonly #shape: Shape
+  /** A shape only grows, so an outdated pattern is still correct. */
+  #pattern: RegExp | null = null
+  #scanCount = 0
+  #nextPatternCount = FIRST_PATTERN_SCANS
   #bytes: Buffer = Buffer.alloc(0)
   /** Starts and ends of the numbers that need quotes. */
   #quotes: number[] = []
   #hasLineBreaks = false
   #isValid: boolean | null = null
 
+  constructor(shape: Shape) {
+    this.#shape = shape
+  }
+
   /**
    * Adds a JSON object in UTF-8 to the shape. Returns it in one line, with quotes around numbers that DuckDB would round.
    * Returns null for all other bytes.
    */
-  scan(bytes: Buffer, shape: Shape): Buffer | null {
+  scan(bytes: Buffer): Buffer | null {
+    if (bytes.length <= MAX_MATCHED_BYTES && this.#pattern?.test(bytes.toString('latin1'))) return bytes
+    this.#scanCount += 1
+    if (this.#scanCount === this.#nextPatternCount) {
+      this.#pattern = shapePattern(this.#shape)
+      this.#nextPatternCount *= 2
+    }
     this.#bytes = bytes
     if (this.#quotes.length > 0) this.#quotes = []
     this.#hasLineBreaks = false
     this.#isValid = null
     const start = this.#skipSpace(0)
     if (bytes[start] !== OPEN_OBJECT) return null
-    const end = this.#object(start, shape, 0)
+    const end = this.#object(start, this.#shape, 0)
     if (end === INVALID || this.#skipSpace(end) !== bytes.length) return null
     if (this.#quotes.length === 0 && !this.#hasLineBreaks) return bytes
     const parts = [0, ...this.#quotes].map((from, index) =>

@@ -1,9 +1,5 @@
 /** Makes the records of a topic available as Parquet files: from its snapshot, from Kafka, or from both. */
-import { randomUUID } from 'node:crypto'
-import fs from 'node:fs'
-import path from 'node:path'
 import { type OffsetRange, systemRuntime } from '#broker'
-import { AppError } from '#contract/errors'
 import { NEWEST_RECORDS, type SqlProgress, type SqlScope } from '#contract/sql'
 import { quoteText } from '#contract/sql-text'
 import type { Masker } from '../masker.ts'
@@ -11,19 +7,17 @@ import type { SchemaDecoders } from '../schema-decoders.ts'
 import { declareSubject } from './declare-schema.ts'
 import type { DuckDbSession } from './duckdb-session.ts'
 import type { SqlLimits, TopicSource } from './engine-contract.ts'
+import { ParquetWriter } from './parquet-writer.ts'
 import type { Demand } from './parse-statement.ts'
 import { planScan, type ScanPlan, type TopicAccess } from './plan-scan.ts'
 import { countOffsets, newestOffsets, readRanges } from './read-ranges.ts'
 import { RecordLines } from './record-lines.ts'
 import type { Snapshot, SnapshotStore } from './snapshot-store.ts'
-import { OVER_LIMIT } from './sql-errors.ts'
 import { columnsOf, emptyContent, notesOf, selectLines, type TopicContent } from './topic-content.ts'
 
 const SAMPLE_RECORDS = 200
 /** A snapshot with this number of files is read again, because many small files are slow. */
 const MAX_SNAPSHOT_FILES = 200
-/** Size of the rows that each thread of DuckDB collects before it writes them. */
-const ROW_GROUP_BYTES = 16 * 1024 * 1024
 const PROGRESS_RECORDS = 1_000
 
 export interface TopicReader extends TopicAccess {
@@ -68,7 +62,7 @@ export async function loadTopic(load: TopicLoad): Promise<LoadedTable> {
   const sample = needsValues ? await sampleContent(load, plan.log) : emptyContent()
   const content = { ...emptyContent(), shape: sample.shape }
   const ranges = isCut ? newestOffsets(plan.ranges, NEWEST_RECORDS) : plan.ranges
-  const file = await readToFile(load, {
+  const files = await readToFiles(load, {
     ...source.demand,
     ranges,
     content,
@@ -81,8 +75,8 @@ export async function loadTopic(load: TopicLoad): Promise<LoadedTable> {
       ]
     : []
   return {
-    select: selectFiles([file]),
-    files: [file],
+    select: selectFiles(files),
+    files,
     columnNames: columnsOf(content).map(({ name }) => name),
     notes: [...cut, ...plan.notes, ...notesOf(topic, content)],
   }
@@ -137,11 +131,11 @@ async function refresh(
   const content = base === null ? emptyContent() : structuredClone(base.content)
   const ranges = newerOffsets(log, base)
   const isCurrent = base !== null && countOffsets(ranges) === 0
-  const file = isCurrent ? null : await readToFile(load, { ranges, content, keys: null, fields: null })
+  const files = isCurrent ? [] : await readToFiles(load, { ranges, content, keys: null, fields: null })
   // All files of a snapshot must have the same columns.
   if (base !== null && JSON.stringify(columnsOf(content)) !== JSON.stringify(columnsOf(base.content)))
     return refresh(load, log, null)
-  return load.snapshots.save(load.source.key, { takenAtMs, log, content, files: base?.files ?? [] }, file)
+  return load.snapshots.save(load.source.key, { takenAtMs, log, content, files: base?.files ?? [] }, files)
 }
 
 function snapshotTable(topic: string, snapshot: Snapshot): LoadedTable {
@@ -169,24 +163,24 @@ interface FileRead extends Pick<ScanPlan, 'ranges' | 'keys'>, Pick<Demand, 'fiel
   readonly hasText?: boolean
 }
 
-/** The types are known only after the last record. So the records are first written as JSON, and then converted. */
-async function readToFile(load: TopicLoad, read: FileRead): Promise<string> {
-  const { topic, totals, report } = load
-  const file = path.join(load.workFolder, randomUUID())
-  const totalRecords = Math.min(countOffsets(read.ranges), read.limit ?? Number.POSITIVE_INFINITY)
-  const descriptor = fs.openSync(file, 'w')
-  let sizeBytes = 0
-  let doneRecords = 0
+async function readToFiles(load: TopicLoad, read: FileRead): Promise<string[]> {
+  const { topic, totals } = load
+  const { content, fields } = read
+  const report = progressReporter(
+    load,
+    Math.min(countOffsets(read.ranges), read.limit ?? Number.POSITIVE_INFINITY),
+  )
+  const writer = new ParquetWriter({
+    ...load,
+    selectOf: (part) => selectLines(read.hasText ? { ...content, textCount: 1 } : content, part, fields),
+  })
   const lines = new RecordLines({
     ...load,
     ...read,
-    needsValues: read.fields?.length !== 0,
-    write: (bytes) => {
-      sizeBytes += bytes.length
-      if (sizeBytes > load.limits.diskBytes) throw new AppError('invalid-input', OVER_LIMIT)
-      fs.writeFileSync(descriptor, bytes)
-    },
+    needsValues: fields?.length !== 0,
+    write: (bytes, lineCount) => writer.write(bytes, lineCount),
   })
+  let doneRecords = 0
   try {
     await readRanges({
       ...load,
@@ -195,8 +189,7 @@ async function readToFile(load: TopicLoad, read: FileRead): Promise<string> {
       visit: (record, partition) => {
         const loading = lines.add(record, partition)
         if (loading !== null) return loading
-        if (doneRecords % PROGRESS_RECORDS === 0)
-          report({ step: `Reading ${topic}`, doneRecords, totalRecords })
+        if (doneRecords % PROGRESS_RECORDS === 0) report(doneRecords)
         doneRecords += 1
         if (record.keyStart >= 0) totals.readBytes += record.keyEnd - record.keyStart
         if (record.valueStart >= 0) totals.readBytes += record.valueEnd - record.valueStart
@@ -204,24 +197,19 @@ async function readToFile(load: TopicLoad, read: FileRead): Promise<string> {
       },
     })
     lines.flush()
+    totals.readRecords += doneRecords
+    load.report({ step: `Converting ${topic} to columns`, doneRecords: 0, totalRecords: 0 })
+    return await writer.finish()
   } finally {
-    fs.closeSync(descriptor)
+    await writer.close()
   }
-  totals.readRecords += doneRecords
-  report({ step: `Converting ${topic} to columns`, doneRecords: 0, totalRecords: 0 })
-  const groupRows = Math.max(
-    1,
-    Math.min(122_880, Math.ceil((ROW_GROUP_BYTES * doneRecords) / (sizeBytes + 1))),
-  )
-  const select = selectLines(
-    read.hasText ? { ...read.content, textCount: 1 } : read.content,
-    { file, maxLineBytes: lines.maxLineBytes },
-    read.fields,
-  )
-  await load.session.texts(
-    `COPY (${select}) TO ${quoteText(`${file}.parquet`)} (FORMAT parquet, ROW_GROUP_SIZE ${groupRows})`,
-    load.signal,
-  )
-  fs.rmSync(file)
-  return `${file}.parquet`
+}
+
+function progressReporter({ topic, report }: TopicLoad, totalRecords: number): (doneRecords: number) => void {
+  const { clock } = systemRuntime
+  const startMs = clock.monotonicMs()
+  return (doneRecords) => {
+    const recordsPerSec = Math.round((doneRecords * 1_000) / Math.max(1, clock.monotonicMs() - startMs))
+    report({ step: `Reading ${topic}`, doneRecords, totalRecords, recordsPerSec })
+  }
 }

@@ -29,25 +29,22 @@ export interface LineOptions {
   readonly keys: readonly string[] | null
   readonly needsValues: boolean
   /** The bytes are valid only during the call. */
-  readonly write: (bytes: Buffer) => void
+  readonly write: (bytes: Buffer, lineCount: number) => void
 }
 
 export class RecordLines {
   readonly #options: LineOptions
-  readonly #scanner = new JsonScanner()
+  readonly #scanner: JsonScanner
   readonly #declared = new Set<string>()
   #buffer = Buffer.allocUnsafe(BUFFER_BYTES)
   #length = 0
+  #lineCount = 0
 
   constructor(options: LineOptions) {
     this.#options = options
+    this.#scanner = new JsonScanner(options.content.shape)
     const format = options.formats.value
     if (options.needsValues && typeof format === 'object') declareProtoFiles(options.content.shape, format)
-  }
-
-  /** No line is longer than this. */
-  get maxLineBytes(): number {
-    return this.#buffer.length
   }
 
   /** Adds a record. If it returns a promise, a schema is loading: add the record again afterwards. */
@@ -71,7 +68,7 @@ export class RecordLines {
       content.firstFailure ??= `Partition ${partition}, offset ${record.offset}: ${value.reason}`
       this.#append(head, null)
     } else {
-      const object = this.#scanner.scan(value, content.shape)
+      const object = this.#scanner.scan(value)
       if (object === null) content.textCount += 1
       this.#append(
         object === null ? `${head},"x":${JSON.stringify(value.toString())}` : `${head},"v":`,
@@ -82,7 +79,8 @@ export class RecordLines {
   }
 
   flush(): void {
-    this.#options.write(this.#buffer.subarray(0, this.#length))
+    this.#options.write(this.#buffer.subarray(0, this.#length), this.#lineCount)
+    this.#lineCount = 0
     this.#length = 0
   }
 
@@ -134,6 +132,7 @@ export class RecordLines {
       this.#length += value.length
     }
     this.#length = this.#buffer.writeUInt16BE(0x7d0a, this.#length) // `}` and a line break
+    this.#lineCount += 1
   }
 }
 

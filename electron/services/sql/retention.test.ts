@@ -17,7 +17,7 @@ it('deletes the least recently used snapshot, and ignores a damaged snapshot', (
   const [used = ''] = ['used', 'unused'].map((key, index) => {
     fs.writeFileSync(path.join(folder, key), Buffer.alloc(10_000))
     const file =
-      store.save(key, { takenAtMs: 0, log: [], content: emptyContent(), files: [] }, path.join(folder, key))
+      store.save(key, { takenAtMs: 0, log: [], content: emptyContent(), files: [] }, [path.join(folder, key)])
         .files[0]?.path ?? ''
     fs.utimesSync(path.dirname(file), index, index)
     return file

@@ -4,7 +4,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { systemRuntime } from '#broker'
 import { AppError } from '#contract/errors'
-import type { SqlResult } from '#contract/sql'
+import type { SqlResult, SqlRow } from '#contract/sql'
 import { quoteName, quoteText } from '#contract/sql-text'
 import { DuckDbSession, restrictTo } from './duckdb-session.ts'
 import { editText } from './edited-text.ts'
@@ -12,6 +12,7 @@ import type { RowSource, RunCall, TopicSource } from './engine-contract.ts'
 import { type LoadedTable, loadTopic, type TopicLoad, type TopicReader } from './load-topic.ts'
 import { bindParameters } from './parse-statement.ts'
 import { OVER_LIMIT, statementError } from './sql-errors.ts'
+import { selectRows } from './stored-result.ts'
 
 /** Each thread needs its own buffers within the memory limit. */
 const MAX_THREADS = 4
@@ -21,6 +22,7 @@ export interface RunParts extends Pick<TopicLoad, 'snapshots' | 'signal' | 'repo
   readonly readerFor: (source: TopicSource) => TopicReader
   /** Receives the time for reading the topics. */
   readonly onLoaded: (recordCount: number, elapsedMs: number) => void
+  readonly onFirstRows: (rows: SqlRow[]) => void
 }
 
 export async function runStatement(call: RunCall, parts: RunParts): Promise<SqlResult> {
@@ -94,7 +96,7 @@ function loadRows({ columns, rows, notes }: RowSource, file: string): LoadedTabl
 async function execute(
   call: RunCall,
   tables: ReadonlyMap<string, LoadedTable>,
-  { session, signal }: Pick<TopicLoad, 'session' | 'signal'>,
+  { session, signal, onFirstRows }: RunParts & Pick<TopicLoad, 'session'>,
 ): Promise<Pick<SqlResult, 'columns' | 'rowCount' | 'isTruncated'>> {
   const { resultRows, timeoutMs, diskBytes } = call.limits
   const { clock } = systemRuntime
@@ -130,7 +132,9 @@ async function execute(
       const columns = (await connection.runAndReadAll('DESCRIBE result'))
         .getRows()
         .map(([name, type]) => ({ name: String(name), type: String(type) }))
-      return { columns, rowCount: Math.min(count, resultRows), isTruncated: count > resultRows }
+      const rowCount = Math.min(count, resultRows)
+      onFirstRows(await selectRows(connection, { columns, rowCount, offset: 0 }))
+      return { columns, rowCount, isTruncated: count > resultRows }
     })
   } catch (error) {
     throw statementError(error, statement, {

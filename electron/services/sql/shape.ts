@@ -33,6 +33,8 @@ const FAMILIES = Object.entries({
 const MAX_FIELDS = 500
 /** Values below this depth stay JSON. */
 export const MAX_TYPED_DEPTH = 12
+/** DOUBLE keeps this number of digits of every number. */
+export const DOUBLE_DIGITS = 15
 const MAX_DECIMAL_DIGITS = 38
 /** DuckDB calculates much faster with decimals of up to this number of digits. */
 const SHORT_DECIMAL_DIGITS = 18

@@ -38,12 +38,12 @@ export class SnapshotStore {
     }
   }
 
-  /** Replaces a snapshot. Moves `addedFile` into it, and deletes the files that it does not list. */
-  save(key: string, snapshot: Snapshot, addedFile: string | null): Snapshot {
+  /** Replaces a snapshot. Moves `addedFiles` into it, and deletes the files that it does not list. */
+  save(key: string, snapshot: Snapshot, addedFiles: readonly string[]): Snapshot {
     const folder = this.#folderOf(key)
     fs.mkdirSync(folder, { recursive: true })
     const files = [...snapshot.files]
-    if (addedFile !== null) {
+    for (const addedFile of addedFiles) {
       const target = path.join(folder, `${randomUUID()}.parquet`)
       fs.renameSync(addedFile, target)
       files.push({ path: target, sizeBytes: fs.statSync(target).size })

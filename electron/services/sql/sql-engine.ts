@@ -7,7 +7,7 @@ import { setTimeout } from 'node:timers/promises'
 import { systemRuntime } from '#broker'
 import type { Implements } from '#contract/define'
 import { AppError } from '#contract/errors'
-import type { SqlProgress, SqlResult, TopicScan } from '#contract/sql'
+import type { SqlProgress, SqlResult, SqlRow, TopicScan } from '#contract/sql'
 import { ClientCache } from '../client-cache.ts'
 import { Masker } from '../masker.ts'
 import { createSchemaCache } from '../schema-decoders.ts'
@@ -43,6 +43,8 @@ export class SqlEngine {
   #parser: Promise<DuckDbSession> | null = null
   #queue: Promise<unknown> = Promise.resolve()
   #waitingCount = 0
+  /** The first page of the last result. Opening its file takes as long as a small query. */
+  #firstPage: { readonly resultFile: string; readonly rows: SqlRow[] } | null = null
   #msPerRecord: number | null = null
 
   readonly service: Implements<typeof engineContract>['engine'] = {
@@ -53,7 +55,11 @@ export class SqlEngine {
       this.#explain(this.#readerFor(source, signal), folder),
     ),
     run: (call, context) => this.#run(call, context),
-    rows: this.#method('Reading the result', readRows),
+    rows: this.#method('Reading the result', async (result, signal) =>
+      result.offset === 0 && result.resultFile === this.#firstPage?.resultFile
+        ? this.#firstPage.rows
+        : readRows(result, signal),
+    ),
     export: this.#method('The export', exportResult),
     columns: this.#method('Reading the columns', async (source, signal) => {
       const reader = this.#readerFor(source, signal)
@@ -113,6 +119,9 @@ export class SqlEngine {
         readerFor: (source) => this.#readerFor(source, signal),
         report: (next) => {
           progress = next
+        },
+        onFirstRows: (rows) => {
+          this.#firstPage = { resultFile: call.resultFile, rows }
         },
         onLoaded: (recordCount, elapsedMs) => {
           if (recordCount >= MIN_MEASURED_RECORDS) this.#msPerRecord = elapsedMs / recordCount

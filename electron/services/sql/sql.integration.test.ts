@@ -199,6 +199,14 @@ describe('types', () => {
       expect(await rowsOf(`SELECT ${select} WHERE w._offset = 1`), select).toEqual([[expected]])
   })
 
+  it('converts the start of a large topic again if its last record changes a type', async () => {
+    const value = `{"n":1,"text":"${'x'.repeat(900_000)}"}`
+    await fill('large', [...Array.from({ length: 24 }, () => value), '{"n":0.5,"last":true}'])
+    expect(await rowsOf('SELECT sum(n), count("last"), count(text) FROM large')).toEqual([
+      ['24.5', '1', '24'],
+    ])
+  })
+
   it('widens types, keeps invalid records, and reports both', async () => {
     await fill('mixed.v1', [
       '{"a":1,"b":1,"_key":7}',

@@ -21,22 +21,28 @@ export function readRows(
   result: StoredResult & { readonly offset: number },
   signal: AbortSignal,
 ): Promise<SqlRow[]> {
+  return withResult(result, signal, (connection) => selectRows(connection, result))
+}
+
+/** Returns one page of the table `result`. */
+export async function selectRows(
+  connection: DuckDBConnection,
+  result: Omit<StoredResult, 'resultFile'> & { readonly offset: number },
+): Promise<SqlRow[]> {
   const count = Math.max(0, Math.min(MAX_PAGE_ROWS, result.rowCount - result.offset))
-  return withResult(result, signal, async (connection) => {
-    const stream = await connection.stream(
-      `SELECT ${result.columns.map(asText).join(', ')} FROM (FROM result LIMIT ${count} OFFSET ${result.offset})`,
-    )
-    const rows: SqlRow[] = []
-    let characters = 0
-    for await (const chunk of stream) {
-      for (let index = 0; index < chunk.rowCount && characters < MAX_PAGE_CHARACTERS; index++) {
-        const row = chunk.getRowValues(index).map((value) => (value === null ? null : String(value)))
-        characters += row.reduce((sum, value) => sum + (value?.length ?? 0) + 4, 0)
-        rows.push(row)
-      }
+  const stream = await connection.stream(
+    `SELECT ${result.columns.map(asText).join(', ')} FROM (FROM result LIMIT ${count} OFFSET ${result.offset})`,
+  )
+  const rows: SqlRow[] = []
+  let characters = 0
+  for await (const chunk of stream) {
+    for (let index = 0; index < chunk.rowCount && characters < MAX_PAGE_CHARACTERS; index++) {
+      const row = chunk.getRowValues(index).map((value) => (value === null ? null : String(value)))
+      characters += row.reduce((sum, value) => sum + (value?.length ?? 0) + 4, 0)
+      rows.push(row)
     }
-    return rows
-  })
+  }
+  return rows
 }
 
 /** @throws AppError already-exists. */

@@ -1,0 +1,104 @@
+/**
+ * Converts lines of JSON to Parquet files. DuckDB converts each part while the next part is read. The types are final only after
+ * the last record, so the lines stay on disk, and a part with outdated types is converted again.
+ */
+import { randomUUID } from 'node:crypto'
+import fs from 'node:fs'
+import path from 'node:path'
+import { MIB } from '#broker/base/units'
+import { AppError } from '#contract/errors'
+import { quoteText } from '#contract/sql-text'
+import type { DuckDbSession } from './duckdb-session.ts'
+import type { SqlLimits } from './engine-contract.ts'
+import { OVER_LIMIT } from './sql-errors.ts'
+
+const MIN_PART_BYTES = 16 * MIB
+/** A part has at least this share of all bytes so far. So 16 GiB need about 50 files. */
+const MIN_PART_SHARE = 1 / 8
+/** Size of the rows that each thread of DuckDB collects before it writes them. */
+const ROW_GROUP_BYTES = 16 * MIB
+const MAX_ROW_GROUP_ROWS = 122_880
+
+interface Part {
+  readonly file: string
+  sizeBytes: number
+  lineCount: number
+  maxLineBytes: number
+  /** The query of the last successful conversion. */
+  select: string | null
+}
+
+interface WriterOptions {
+  readonly session: DuckDbSession
+  readonly workFolder: string
+  readonly limits: SqlLimits
+  readonly signal: AbortSignal
+  /** Returns the query for the lines of a part, with the current types. */
+  readonly selectOf: (part: Pick<Part, 'file' | 'maxLineBytes'>) => string
+}
+
+export class ParquetWriter {
+  readonly #options: WriterOptions
+  readonly #closing = new AbortController()
+  readonly #parts: Part[] = []
+  #current: Part | null = null
+  #converting: Promise<unknown> = Promise.resolve()
+  #sizeBytes = 0
+
+  constructor(options: WriterOptions) {
+    this.#options = options
+  }
+
+  /** Appends complete lines. @throws AppError invalid-input at the disk limit. */
+  write(bytes: Buffer, lineCount: number): void {
+    this.#sizeBytes += bytes.length
+    if (this.#sizeBytes > this.#options.limits.diskBytes) throw new AppError('invalid-input', OVER_LIMIT)
+    const part = this.#current ?? this.#startPart()
+    fs.appendFileSync(part.file, bytes)
+    part.sizeBytes += bytes.length
+    part.lineCount += lineCount
+    part.maxLineBytes = Math.max(part.maxLineBytes, bytes.length)
+    if (part.sizeBytes < Math.max(MIN_PART_BYTES, this.#sizeBytes * MIN_PART_SHARE)) return
+    this.#current = null
+    // `finish` repeats a failed conversion, and reports its error.
+    this.#converting = this.#converting.then(() => this.#convert(part)).catch(() => {})
+  }
+
+  /** Returns the Parquet files in the order of their lines. */
+  async finish(): Promise<string[]> {
+    await this.#converting
+    for (const part of this.#parts) {
+      await this.#convert(part)
+      fs.rmSync(part.file)
+    }
+    return this.#parts.map(({ file }) => `${file}.parquet`)
+  }
+
+  /** Stops the conversions. Call it before the session closes. */
+  async close(): Promise<void> {
+    this.#closing.abort()
+    await this.#converting
+  }
+
+  #startPart(): Part {
+    const file = path.join(this.#options.workFolder, randomUUID())
+    this.#current = { file, sizeBytes: 0, lineCount: 0, maxLineBytes: MIB, select: null }
+    this.#parts.push(this.#current)
+    return this.#current
+  }
+
+  async #convert(part: Part): Promise<void> {
+    const { session, selectOf, signal } = this.#options
+    const select = selectOf(part)
+    if (select === part.select) return
+    const groupRows = Math.min(
+      MAX_ROW_GROUP_ROWS,
+      1 + Math.floor((ROW_GROUP_BYTES * part.lineCount) / (part.sizeBytes + 1)),
+    )
+    await session.texts(
+      `COPY (${select}) TO ${quoteText(`${part.file}.parquet`)} (FORMAT parquet, ROW_GROUP_SIZE ${groupRows})`,
+      AbortSignal.any([signal, this.#closing.signal]),
+    )
+    part.select = select
+  }
+}

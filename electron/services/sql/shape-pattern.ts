@@ -1,0 +1,50 @@
+/**
+ * A regular expression for JSON objects that are valid and do not change a shape. Most values of a topic are such objects, and
+ * V8 matches them several times faster than `JsonScanner` reads them. Each text can match in only one way, which limits
+ * backtracking.
+ */
+import { DOUBLE_DIGITS, Kind, type Shape } from './shape.ts'
+
+/** V8 does not optimize much longer patterns. */
+const MAX_PATTERN_LENGTH = 16_000
+const CHARACTERS = String.raw`[^"\\\x00-\x1f]*`
+const TEXT = String.raw`"${CHARACTERS}(?:\\["\\/bfnrt]${CHARACTERS})*"`
+/** All days from 1900 to 2099, except for February 29. */
+const DAY = String.raw`(?:19|20)\d\d-(?!02-(?:29|3)|(?:0[469]|11)-31)(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])`
+const TIME = String.raw`[T ](?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d{1,6})?Z?`
+
+/** The pattern omits unusual values, such as long numbers and fields in another order. Returns null for a large shape. */
+export function shapePattern(shape: Shape): RegExp | null {
+  const source = objectPattern(shape)
+  return shape.kinds & Kind.object && source.length <= MAX_PATTERN_LENGTH ? new RegExp(`^${source}$`) : null
+}
+
+function objectPattern({ fields }: Shape): string {
+  const members = fields
+    .filter(({ name }) => /^[\w @-]+$/.test(name))
+    .map(
+      (field) =>
+        String.raw`(?:"${field.name}": ?${valuePattern(field)}(?:, ?(?=")|(?=\}))|(?!"${field.name}"))`,
+    )
+  return String.raw`\{${members.join('')}\}`
+}
+
+function valuePattern(shape: Shape): string {
+  const { kinds, items, hint } = shape
+  const digits = Math.min(shape.digits, DOUBLE_DIGITS)
+  const scale = Math.min(shape.scale, DOUBLE_DIGITS - digits - 1)
+  const whole = String.raw`-?(?:0|[1-9]\d{0,${digits - 1}})`
+  const hasTimes = !(kinds & Kind.text) && hint !== 'number'
+  const choices = [
+    kinds & Kind.text && TEXT,
+    kinds & Kind.timestamp && hasTimes && `"${DAY}${TIME}"`,
+    kinds & Kind.date && hasTimes && `"${DAY}"`,
+    kinds & Kind.fraction && digits > 0 && scale > 0 && String.raw`${whole}\.\d{1,${scale}}`,
+    kinds & Kind.integer && digits > 0 && whole,
+    kinds & Kind.boolean && 'true|false',
+    kinds & Kind.object && objectPattern(shape),
+    kinds & Kind.list && items && String.raw`\[(?:${valuePattern(items)}(?:, ?(?!\])|(?=\])))*\]`,
+    'null',
+  ]
+  return `(?:${choices.filter(Boolean).join('|')})`
+}
