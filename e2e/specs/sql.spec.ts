@@ -49,6 +49,11 @@ test('joins two topics, draws a chart, exports Parquet and reads it back', { tag
   await expect(
     page.getByRole('figure', { name: 'revenue by city' }).locator('.recharts-bar-rectangle').first(),
   ).toBeVisible()
+  // The chart ignores the pointer until it has measured itself.
+  await expect(async () => {
+    await page.locator('.recharts-bar-rectangle').first().hover({ force: true })
+    await expect(page.locator('.table-row--marked')).toHaveCount(1, { timeout: 1_000 })
+  }).toPass()
   await saveScreenshots(page, 'sql-join')
   const cells = await gridOf(page).getByRole('gridcell').allTextContents()
 
@@ -103,6 +108,20 @@ test('keeps a saved query, its parameter and a pinned result after a reload', as
 
   await page.getByRole('row', { name: /AS town/ }).dblclick()
   await expect(gridOf(page)).toContainText('Lisboa')
+})
+
+test('shows the records that a condition skips, and keeps the draft of a closed tab', async ({
+  loupe: { page },
+}) => {
+  await click(page, 'New query')
+  await expect(page.getByRole('heading', { name: 'Query 2' })).toBeVisible()
+  await write(page, 'FROM orders WHERE _offset > 0;')
+  await expect(page.locator('.code-hint')).toHaveText(/skips\s\d\srecord/)
+  await page.getByRole('button', { name: /^Close Query 2/ }).click()
+  await expect(page.getByRole('heading', { name: 'Query 1' })).toBeVisible()
+  await page.getByRole('tab', { name: /^Saved/ }).click()
+  await page.getByRole('treeitem', { name: /^FROM orders/ }).click()
+  await expect(editorOf(page)).toContainText('_offset')
 })
 
 test('runs the examples', async ({ loupe: { page, pageErrors } }) => {

@@ -12,6 +12,7 @@ export { onTabClosed }
 /** The values of each tab. The keys are the path of the tab and the name of the value. */
 const pages = new Map<string, Map<string, unknown>>()
 const listeners = new Set<() => void>()
+const removalListeners = new Set<(path: string) => void>()
 
 /**
  * Like `useState`, but the value is kept while the tab is open. If `parse` is given, the value is also stored as JSON
@@ -64,7 +65,13 @@ export function writePageState(
   for (const listener of listeners) listener()
 }
 
+/** Like `onTabClosed`, but `listener` can still read the state of the tab. */
+export function beforePageStateRemoved(listener: (path: string) => void): void {
+  removalListeners.add(listener)
+}
+
 onTabClosed((path) => {
+  for (const listener of removalListeners) listener(path)
   pages.delete(path)
   writeStored(keyOf(path), undefined)
 })

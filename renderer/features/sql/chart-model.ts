@@ -25,6 +25,12 @@ export interface ChartModel {
   readonly note: string
 }
 
+/** Connects the chart with the grid. Both values are labels of points. */
+export interface Crosshair {
+  readonly marked: string | undefined
+  readonly onPoint: (label: string) => void
+}
+
 export function numberColumns(columns: readonly SqlColumn[]): SqlColumn[] {
   return columns.filter(({ type }) => kindOfType(type) === 'number')
 }

@@ -48,7 +48,10 @@ export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll 
     const state = readQueryState(path)
     // Without a draft, the tab also shows changes that other tools make to the file.
     if (target === savedName) return changeQueryState(path, state.draft === text ? { draft: null } : {})
-    if (savedName === undefined) closeOpenTab(path)
+    if (savedName === undefined) {
+      changeQueryState(path, { draft: null })
+      closeOpenTab(path)
+    }
     openPage(queryLink(connectionId, target, { ...state, draft: null }))
   }
   const save = () =>
@@ -153,7 +156,7 @@ export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll 
           title="Delete the saved query"
           onConfirm={() => change.mutate(remove)}
         >
-          Loupe deletes {savedName}.sql. The text stays in this tab until you close it.
+          Loupe deletes {savedName}.sql. The text stays in this tab.
         </ConfirmDialog>
       )}
       {dialog === 'snapshots' && (

@@ -1,7 +1,14 @@
 /** The addresses of queries, and the state of their tabs. */
 import { z } from 'zod'
 import { SqlScope } from '#contract/sql'
-import { readPageState, usePageState, writePageState } from '../../navigation/page-state.ts'
+import { createStore, useStore } from '../../lib/create-store.ts'
+import { readStored, writeStored } from '../../lib/local-store.ts'
+import {
+  beforePageStateRemoved,
+  readPageState,
+  usePageState,
+  writePageState,
+} from '../../navigation/page-state.ts'
 import { linkTo, type PageRoute, type Target } from '../../navigation/routes.ts'
 import { tabStore } from '../../navigation/tab-store.ts'
 
@@ -26,6 +33,31 @@ const parse = (stored: unknown) => QueryState.safeParse(stored).data ?? null
 /** The state for the tab that opens next. Only the router knows the path of this tab. */
 let opening: { readonly name: string; readonly state: Partial<QueryState> } | null = null
 
+const MAX_CLOSED_DRAFTS = 20
+const CLOSED_DRAFTS_KEY = 'sql.closedDrafts'
+const ClosedDraft = z.object({ id: z.string(), path: z.string(), state: QueryState })
+type ClosedDraft = z.infer<typeof ClosedDraft>
+const draftChanges = createStore(0)
+
+beforePageStateRemoved((path) => {
+  const state = readQueryState(path)
+  if (!state.draft?.trim()) return
+  const others = readClosedDrafts().filter((other) => other.state.draft !== state.draft)
+  writeClosedDrafts([{ id: crypto.randomUUID(), path, state }, ...others].slice(0, MAX_CLOSED_DRAFTS))
+})
+
+/** The unsaved queries of closed tabs, newest first. */
+export function useClosedDrafts(): readonly ClosedDraft[] {
+  useStore(draftChanges)
+  return readClosedDrafts()
+}
+
+/** Removes a draft from the list, and returns its state. */
+export function takeClosedDraft({ id, state }: ClosedDraft): QueryState {
+  writeClosedDrafts(readClosedDrafts().filter((other) => other.id !== id))
+  return state
+}
+
 export function useQueryState(): QueryState {
   return usePageState('query', INITIAL, parse)[0]
 }
@@ -44,10 +76,15 @@ export function queryLink(connectionId: string, name: string, state?: Partial<Qu
   return linkTo(queryRoute, { connectionId, name })
 }
 
+/** Gives a new tab the state of its link. A tab that the user opens again has its closed draft. */
 export function applyOpeningState(path: string, name: string | undefined): void {
-  if (opening === null || opening.name !== name) return
-  changeQueryState(path, opening.state)
-  opening = null
+  if (opening !== null && opening.name === name) {
+    changeQueryState(path, opening.state)
+    opening = null
+  } else if (readQueryState(path) === INITIAL) {
+    const closed = readClosedDrafts().find((draft) => draft.path === path)
+    if (closed !== undefined) changeQueryState(path, takeClosedDraft(closed))
+  }
 }
 
 export function newQuery(connectionId: string, state: Partial<QueryState> = {}): Target {
@@ -59,4 +96,13 @@ export function newQuery(connectionId: string, state: Partial<QueryState> = {}):
 
 export function titleOf(name: string | undefined): string {
   return name?.replace(/^~/, 'Query ').replace(/.*\//, '') ?? 'SQL'
+}
+
+function readClosedDrafts(): readonly ClosedDraft[] {
+  return readStored(CLOSED_DRAFTS_KEY, (stored) => z.array(ClosedDraft).safeParse(stored).data ?? null) ?? []
+}
+
+function writeClosedDrafts(drafts: readonly ClosedDraft[]): void {
+  writeStored(CLOSED_DRAFTS_KEY, drafts)
+  draftChanges.update((count) => count + 1)
 }

@@ -1,23 +1,58 @@
 import { ChevronDown } from 'lucide-react'
-import { lazy, Suspense, useMemo } from 'react'
+import { lazy, Suspense, useCallback, useMemo, useRef, useState } from 'react'
 import { z } from 'zod'
 import type { SqlColumn, SqlRow } from '#contract/sql'
 import { usePageState } from '../../navigation/page-state.ts'
 import { Button } from '../../ui/button.tsx'
+import type { DataTableHandle } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
-import { type ChartAxes, chartModel, defaultAxes, numberColumns } from './chart-model.ts'
+import { type ChartAxes, type Crosshair, chartModel, defaultAxes, numberColumns } from './chart-model.ts'
+import { ResultGrid } from './result-grid.tsx'
 
 const Plot = lazy(async () => ({ default: (await import('./result-plot.tsx')).ResultPlot }))
 const StoredAxes = z.object({ x: z.string(), y: z.string(), series: z.string() })
 
-export function ResultChart({
-  columns,
-  rows,
-}: {
+interface ChartProps {
   readonly columns: readonly SqlColumn[]
   readonly rows: readonly SqlRow[]
-}) {
+  readonly isLoading: boolean
+}
+
+/** The chart, with or without the grid. The crosshair marks its rows in the grid, and the active row moves the crosshair. */
+export function ResultChart({ hasGrid, ...result }: ChartProps & { readonly hasGrid: boolean }) {
+  const { columns, rows } = result
+  const { chart, setChosen } = useChart(result)
+  const grid = useRef<DataTableHandle>(null)
+  const [activeIndex, setActiveIndex] = useState<number | null>(null)
+  const x = columns.findIndex(({ name }) => name === chart?.axes.x)
+  const marked = rows[activeIndex ?? -1]?.[x] ?? undefined
+  const onPoint = useCallback(
+    (label: string) => grid.current?.activate(String(rows.findIndex((row) => row[x] === label))),
+    [rows, x],
+  )
+  return (
+    <>
+      {hasGrid && (
+        <ResultGrid
+          {...result}
+          ref={grid}
+          onActiveChange={setActiveIndex}
+          rowTone={(index) => (marked !== undefined && rows[index]?.[x] === marked ? 'marked' : undefined)}
+        />
+      )}
+      <Figure
+        columns={columns}
+        chart={chart}
+        setChosen={setChosen}
+        marked={hasGrid ? marked : undefined}
+        onPoint={onPoint}
+      />
+    </>
+  )
+}
+
+function useChart({ columns, rows }: ChartProps) {
   const [chosen, setChosen] = usePageState<ChartAxes | null>(
     'axes',
     null,
@@ -30,6 +65,15 @@ export function ResultChart({
     const axes = fits ? chosen : defaultAxes(columns)
     return axes && { axes, model: chartModel(columns, rows, axes) }
   }, [chosen, columns, rows])
+  return { chart, setChosen }
+}
+
+function Figure({
+  columns,
+  chart,
+  setChosen,
+  ...crosshair
+}: Pick<ChartProps, 'columns'> & ReturnType<typeof useChart> & Crosshair) {
   if (chart === null)
     return <EmptyState title="No numbers to draw">Add a column with numbers, such as count(*).</EmptyState>
   const { axes, model } = chart
@@ -56,7 +100,7 @@ export function ResultChart({
       </div>
       <div className="sql-plot">
         <Suspense>
-          <Plot model={model} label={label} />
+          <Plot model={model} label={label} {...crosshair} />
         </Suspense>
       </div>
       {model.note !== '' && <figcaption className="secondary">{model.note}</figcaption>}

@@ -4,7 +4,7 @@ import { kindOfType, rowJson } from '#contract/sql-text'
 import { JsonTree } from '../../domain/json-tree.tsx'
 import { copyText } from '../../lib/clipboard.ts'
 import type { Column } from '../../ui/data-table/columns.ts'
-import { DataTable } from '../../ui/data-table/data-table.tsx'
+import { DataTable, type DataTableProps } from '../../ui/data-table/data-table.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 
@@ -17,11 +17,10 @@ const MAX_CELL_CHARACTERS = 300
 export function ResultGrid({
   columns,
   rows,
-  isLoading,
-}: {
+  ...table
+}: Pick<DataTableProps<number>, 'isLoading' | 'ref' | 'onActiveChange' | 'rowTone'> & {
   readonly columns: readonly SqlColumn[]
   readonly rows: readonly SqlRow[]
-  readonly isLoading: boolean
 }) {
   const [opened, setOpened] = useState<number | null>(null)
   const indexes = useMemo(() => [...rows.keys()], [rows])
@@ -72,7 +71,7 @@ export function ResultGrid({
         rows={indexes}
         rowKey={String}
         columns={gridColumns}
-        isLoading={isLoading}
+        {...table}
         copyText={jsonOf}
         onOpen={setOpened}
         empty={<EmptyState title="No rows">The statement ran and returned no rows.</EmptyState>}

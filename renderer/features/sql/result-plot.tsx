@@ -1,17 +1,18 @@
-import { memo } from 'react'
+import { memo, useMemo } from 'react'
 import {
   Bar,
   CartesianGrid,
   ComposedChart,
   Legend,
   Line,
+  ReferenceLine,
   ResponsiveContainer,
   Tooltip,
   XAxis,
   YAxis,
 } from 'recharts'
 import { timeTicks } from '../../ui/charts/axis.ts'
-import type { ChartModel } from './chart-model.ts'
+import type { ChartModel, Crosshair } from './chart-model.ts'
 
 const AXIS = {
   axisLine: false,
@@ -35,16 +36,28 @@ const compact = new Intl.NumberFormat('en', { notation: 'compact', maximumSignif
 export const ResultPlot = memo(function ResultPlot({
   model,
   label,
-}: {
+  marked,
+  onPoint,
+}: Crosshair & {
   readonly model: ChartModel
   readonly label: string
 }) {
   const { points, series, isTime } = model
+  const data = useMemo(() => [...points], [points])
+  const markedPoint = points.find((point) => point.label === marked)
   const range = { fromMs: points[0]?.atMs ?? 0, toMs: points.at(-1)?.atMs ?? 0 }
   const { ticksMs, format } = timeTicks(range, 'utc')
   return (
     <ResponsiveContainer>
-      <ComposedChart data={[...points]} aria-label={label} margin={{ top: 8, right: 0, bottom: 0, left: 24 }}>
+      <ComposedChart
+        data={data}
+        onMouseMove={({ activeIndex }) => {
+          const point = points[Number(activeIndex ?? -1)]
+          if (point !== undefined && point !== markedPoint) onPoint(point.label)
+        }}
+        aria-label={label}
+        margin={{ top: 8, right: 0, bottom: 0, left: 24 }}
+      >
         <CartesianGrid vertical={false} stroke="var(--line)" />
         {isTime ? (
           <XAxis
@@ -73,9 +86,12 @@ export const ResultPlot = memo(function ResultPlot({
           isAnimationActive={false}
           contentStyle={TOOLTIP}
           itemStyle={{ color: 'var(--text)', padding: 0 }}
-          cursor={{ stroke: 'var(--line-control)' }}
+          cursor={markedPoint === undefined && { stroke: 'var(--line-control)' }}
           labelFormatter={(value) => (isTime ? points.find(({ atMs }) => atMs === value)?.label : value)}
         />
+        {markedPoint && (
+          <ReferenceLine x={isTime ? markedPoint.atMs : markedPoint.label} stroke="var(--line-control)" />
+        )}
         {series.length > 1 && (
           <Legend
             verticalAlign="top"

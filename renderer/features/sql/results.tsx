@@ -77,7 +77,8 @@ function Result({
   const { settings } = useSettings()
   const { readOnlyReason } = useGuardedAction()
   const { columns, rowCount, snapshotAtMs } = result
-  const [view, setView] = usePageState('view', 'Grid', asText)
+  const [chosenView, setView] = usePageState('view', 'Grid', asText)
+  const view = rowCount === 0 && chosenView !== 'JSON' ? 'Grid' : chosenView
   const [dialog, setDialog] = useState<SqlExportFormat | 'produce' | null>(null)
   const [message, setMessage] = useState('')
   const pin = useSqlChange(() => client.sql.pin({ runId: run.id, isPinned: !run.isPinned }))
@@ -111,7 +112,7 @@ function Result({
   return (
     <>
       <div className="sql-bar">
-        <Segmented label="View" value={view} options={VIEWS} onChange={setView} />
+        <Segmented label="View" value={chosenView} options={VIEWS} onChange={setView} />
         <span className="secondary truncate" role="status">
           {isOutdated && 'Previous result: '}
           {plural(rowCount, 'row')}
@@ -162,10 +163,15 @@ function Result({
       )}
       {pages.error === null ? (
         <div className="sql-views" data-view={view}>
-          {(view === 'Grid' || view === 'Both') && (
-            <ResultGrid columns={columns} rows={rows} isLoading={pages.isPending} />
+          {view === 'Grid' && <ResultGrid columns={columns} rows={rows} isLoading={pages.isPending} />}
+          {(view === 'Chart' || view === 'Both') && (
+            <ResultChart
+              columns={columns}
+              rows={rows}
+              isLoading={pages.isPending}
+              hasGrid={view === 'Both'}
+            />
           )}
-          {(view === 'Chart' || view === 'Both') && <ResultChart columns={columns} rows={rows} />}
           {view === 'JSON' && <CodeEditor label="Result as JSON" language="json" value={json} />}
         </div>
       ) : (

@@ -23,12 +23,13 @@ export interface ScanStripProps {
 /** Shows what the statement reads, its progress, or its error. */
 export function ScanStrip(props: ScanStripProps) {
   const { run, scans = [], problem } = props
-  const { step, doneRecords, totalRecords } = useProgress()
+  const { step, doneRecords, totalRecords, recordsPerSec = 0 } = useProgress()
   if (run.type === 'running') {
     return (
       <div className="sql-strip">
         <Summary title={`${step}…`}>
           {totalRecords > 0 && `${formatInteger(doneRecords)} of ${plural(totalRecords, 'record')}`}
+          {recordsPerSec > 0 && `, ${formatInteger(recordsPerSec)} per second`}
         </Summary>
         {totalRecords > 0 && (
           <div className="sql-progress">

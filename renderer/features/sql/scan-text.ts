@@ -37,6 +37,15 @@ export function scanText(scans: Scans): { readonly title: string; readonly detai
   }
 }
 
+/** The hints behind the conditions of a statement. `start` is the position of the statement in the editor. */
+export function conditionHints(scans: Scans, start: number) {
+  return scans.flatMap(({ textOffset, skippedCount }) =>
+    textOffset === null || skippedCount === 0
+      ? []
+      : { offset: start + textOffset, text: `skips ${plural(skippedCount, 'record')}` },
+  )
+}
+
 /** Includes the date if it is not today. */
 export function snapshotTime(atMs: number, nowMs: number, zone: TimeZone): string {
   const date = formatDate(atMs, zone)
@@ -49,9 +58,9 @@ export function scopeChoices(
   zone: TimeZone,
 ): { readonly scope: SqlScope; readonly title: string; readonly detail: string }[] {
   const times = scans.flatMap(({ snapshot }) => snapshot?.takenAtMs ?? [])
-  const durationMs = sum(scans, (scan) => scan.durationMs)
-  const duration =
-    durationMs >= 1_000 ? `about ${formatDuration(Math.round(durationMs / 1_000) * 1_000)}, ` : ''
+  const allMs = sum(scans, (scan) => scan.durationMs)
+  const newestMs = sum(scans, (scan) => scan.durationMs * Math.min(1, NEWEST_RECORDS / scan.recordCount))
+  const accuracy = scans.every(({ isExact }) => isExact) ? 'exact' : 'can miss records'
   const newerCount = sum(scans, (scan) => scan.snapshot?.newerCount)
   const lacks = newerCount === 0 ? 'up to date' : `lacks ${plural(newerCount, 'record')}`
   return [
@@ -61,10 +70,22 @@ export function scopeChoices(
           {
             scope: 'snapshot',
             title: `Snapshot of ${snapshotTime(Math.min(...times), nowMs, zone)}`,
-            detail: lacks,
+            detail: `${ageText(nowMs - Math.min(...times))}${lacks}`,
           } as const,
         ]),
-    { scope: 'newest', title: `Newest ${formatInteger(NEWEST_RECORDS)}`, detail: 'of each topic' },
-    { scope: 'all', title: 'Everything', detail: `${duration}exact` },
+    {
+      scope: 'newest',
+      title: `Newest ${formatInteger(NEWEST_RECORDS)}`,
+      detail: `${durationText(newestMs)}of each topic`,
+    },
+    { scope: 'all', title: 'Everything', detail: `${durationText(allMs)}${accuracy}` },
   ]
+}
+
+function durationText(ms: number): string {
+  return ms < 1_000 ? '' : `about ${formatDuration(Math.round(ms / 1_000) * 1_000)}, `
+}
+
+function ageText(ms: number): string {
+  return ms < 60_000 ? '' : `${formatDuration(ms - (ms % 60_000))} old, `
 }

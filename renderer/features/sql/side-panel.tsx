@@ -10,8 +10,12 @@ import { FilterBox } from '../../ui/filter-box.tsx'
 import { TabPanel, Tabs } from '../../ui/tabs.tsx'
 import { NameTree, type TreeRow } from './name-tree.tsx'
 import { sqlQueries } from './queries.ts'
-import { queryLink } from './query-tabs.ts'
+import { newQuery, queryLink, takeClosedDraft, useClosedDrafts } from './query-tabs.ts'
 import { type TableActions, TablesTree } from './tables-tree.tsx'
+
+/** No saved query can have this name. */
+const DRAFTS_FOLDER = '~drafts'
+const MAX_DRAFT_LABEL_LENGTH = 200
 
 /** Tables and saved queries. It does not render while the user types, because a cluster can have many topics. */
 export const SidePanel = memo(function SidePanel(actions: TableActions) {
@@ -41,18 +45,19 @@ export const SidePanel = memo(function SidePanel(actions: TableActions) {
         {tab === 'tables' ? (
           <TablesTree filter={filter} {...actions} />
         ) : (
-          <SavedTree names={names.filter((name) => name.toLowerCase().includes(filter))} />
+          <SavedTree filter={filter} names={names.filter((name) => name.toLowerCase().includes(filter))} />
         )}
       </TabPanel>
     </div>
   )
 })
 
-function SavedTree({ names }: { readonly names: readonly string[] }) {
+function SavedTree({ names, filter }: { readonly names: readonly string[]; readonly filter: string }) {
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
   const [closed, setClosed] = usePageState<readonly string[]>('closedFolders', [], asStringList)
-  if (names.length === 0)
+  const drafts = useClosedDrafts().filter(({ state }) => state.draft?.toLowerCase().includes(filter))
+  if (names.length + drafts.length === 0)
     return <EmptyState title="No queries">Save a query to keep it as a .sql file.</EmptyState>
   const rows = new Map<string, TreeRow>()
   for (const name of names) {
@@ -70,6 +75,29 @@ function SavedTree({ names }: { readonly names: readonly string[] }) {
       })
       if (closed.includes(id)) break
     }
+  }
+  const isOpen = !closed.includes(DRAFTS_FOLDER)
+  if (drafts.length > 0)
+    rows.set(DRAFTS_FOLDER, { id: DRAFTS_FOLDER, depth: 0, label: 'Closed drafts', isOpen })
+  for (const draft of isOpen ? drafts : []) {
+    const hint = (draft.state.draft ?? '').trim().slice(0, MAX_DRAFT_LABEL_LENGTH)
+    const actions = () => [
+      { id: 'open', label: 'Open', onSelect: () => openPage(newQuery(connectionId, takeClosedDraft(draft))) },
+      {
+        id: 'delete',
+        label: 'Delete the draft',
+        isDanger: true,
+        onSelect: () => void takeClosedDraft(draft),
+      },
+    ]
+    rows.set(draft.id, {
+      id: draft.id,
+      depth: 1,
+      label: /^--\s*(.+)/.exec(hint)?.[1] ?? hint,
+      hint,
+      kind: 'link',
+      actions,
+    })
   }
   return (
     <NameTree

@@ -18,6 +18,7 @@ import { QueryActions } from './query-actions.tsx'
 import { applyOpeningState, changeQueryState, readQueryState, titleOf, useQueryState } from './query-tabs.ts'
 import { Results } from './results.tsx'
 import { ScanStrip } from './scan-strip.tsx'
+import { conditionHints } from './scan-text.ts'
 import { SidePanel } from './side-panel.tsx'
 import { spansAt, statementOf, useRun } from './use-run.ts'
 import { useVocabulary } from './use-vocabulary.ts'
@@ -57,7 +58,7 @@ function QueryTab({ path, name }: { readonly path: string; readonly name: string
     run.start(
       run.state.type === 'asking'
         ? run.state.spans
-        : spansAt(readQueryState(path).draft ?? text, latestSelection.current),
+        : spansAt(readQueryState(path).draft ?? saved?.text ?? '', latestSelection.current),
     )
   const onInsert = useCallbackRef((inserted: string) => editor.current?.insert(inserted))
   const onQuery = useCallbackRef((query: string) => {
@@ -76,7 +77,7 @@ function QueryTab({ path, name }: { readonly path: string; readonly name: string
         placeholder="SELECT * FROM orders LIMIT 100"
         value={text}
         onChange={(next) => {
-          changeQueryState(path, { draft: next })
+          changeQueryState(path, { draft: next === saved?.text ? null : next })
           run.dismiss()
         }}
         onSelectionChange={(next) => {
@@ -85,6 +86,7 @@ function QueryTab({ path, name }: { readonly path: string; readonly name: string
         }}
         onSubmit={onRun}
         activeRange={first && { start: first.start, end: spans.at(-1)?.end ?? first.end }}
+        lineHints={check.hints}
         problems={problem !== undefined && problem.end > problem.start ? [problem] : []}
         suggest={(line, caret) => suggest(vocabulary(), line, caret)}
         describe={(word) => describeWord(vocabulary(), word)}
@@ -155,13 +157,14 @@ function useCheck(span: SqlSpan | undefined) {
   const [text] = useDebouncedValue(span?.text ?? '', CHECK_DELAY_MS)
   const [parameters] = useDebouncedValue(useQueryState().parameters, CHECK_DELAY_MS)
   const statement = statementOf(useConnectionId(), text, parameters)
-  const { data, error, dataUpdatedAt } = useQuery({
+  const { data, error, dataUpdatedAt, isPlaceholderData } = useQuery({
     ...sqlQueries.explain(useClient(), statement),
     enabled: text !== '',
     placeholderData: keepPreviousData,
   })
   return {
     scans: span && data,
+    hints: span?.text === text && !isPlaceholderData ? conditionHints(data ?? [], span.start) : [],
     readAtMs: dataUpdatedAt,
     problem: error !== null && span?.text === text ? problemOf(error, span) : undefined,
   }

@@ -50,6 +50,8 @@ export interface CodeEditorProps {
   readonly onSelectionChange?: (selection: TextRange) => void
   /** A bar beside the line numbers marks the lines of this range. */
   readonly activeRange?: TextRange | undefined
+  /** Short texts at the end of the lines with these character offsets. */
+  readonly lineHints?: readonly { readonly offset: number; readonly text: string }[]
   /** Returns paragraphs of plain text about the word under the mouse pointer. */
   readonly describe?: (word: string) => readonly string[]
   /** The editor underlines these problems and shows their messages on hover. */

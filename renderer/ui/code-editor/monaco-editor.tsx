@@ -75,7 +75,10 @@ function MonacoEditor(props: CodeEditorProps) {
       reportedTexts.current = [...reportedTexts.current, value].slice(-MAX_REPORTED_TEXTS)
       latestProps.current.onChange?.(value)
     })
-    created.addCommand(monaco.KeyMod.CtrlCmd | monaco.KeyCode.Enter, () => latestProps.current.onSubmit?.())
+    created.addCommand(monaco.KeyMod.CtrlCmd | monaco.KeyCode.Enter, () => {
+      created.trigger('loupe', 'hideSuggestWidget', null)
+      latestProps.current.onSubmit?.()
+    })
     created.onDidChangeCursorSelection(({ selection }) => {
       const model = created.getModel()
       if (model === null) return
@@ -169,6 +172,17 @@ function showMarks(editor: Editor, marks: Marks | null, props: CodeEditorProps):
             options: { isWholeLine: true, marginClassName: 'code-active' },
           },
         ]),
+    ...(props.lineHints ?? []).map(({ offset, text }) => ({
+      range: rangeOf({ start: offset, end: `${props.value}\n`.indexOf('\n', offset) }),
+      options: {
+        after: {
+          content: text,
+          inlineClassName: 'code-hint',
+          inlineClassNameAffectsLetterSpacing: true,
+          cursorStops: api.InjectedTextCursorStops.Left,
+        },
+      },
+    })),
     ...added.map((line) => ({
       range: { startLineNumber: line, startColumn: 1, endLineNumber: line, endColumn: 1 },
       options: { isWholeLine: true, className: 'code-added', linesDecorationsClassName: 'code-added-mark' },

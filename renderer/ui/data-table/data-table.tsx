@@ -67,7 +67,7 @@ export interface DataTableProps<Row> {
   /** The text that Ctrl/Cmd-C copies; the row key by default. */
   readonly copyText?: (row: Row) => string
   /** Background of special rows. A cell must name the reason too. */
-  readonly rowTone?: (row: Row) => 'good' | 'bad' | 'notice' | undefined
+  readonly rowTone?: (row: Row) => 'good' | 'bad' | 'notice' | 'marked' | undefined
   /** Shows a skeleton in place of rows. */
   readonly isLoading?: boolean
   /** An `ErrorState` that replaces the rows. */

@@ -12,7 +12,7 @@ export interface TableRowProps<Row> {
   readonly isActive: boolean
   /** Undefined if the table has no selection. */
   readonly isSelected: boolean | undefined
-  readonly tone: 'good' | 'bad' | 'notice' | undefined
+  readonly tone: 'good' | 'bad' | 'notice' | 'marked' | undefined
   /** A stable ref with the current handlers, so that unchanged rows do not render again. */
   readonly actions: RefObject<RowActions | null>
 }
