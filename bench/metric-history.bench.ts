@@ -1,20 +1,15 @@
-/** Measures the size of a month of metrics with a simulated clock, and the Metrics page with 300 series of 24 hours. */
+/** Measures the Metrics page with 300 series of 24 hours. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
 import { chromium, type Page } from 'playwright'
-import { silentLogger } from '#broker/base/logger'
-import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { waitForLocalCluster } from '../e2e/screens/shell.ts'
-import { METRICS_SCHEMA, MetricStore } from '../electron/services/metrics/metric-store.ts'
-import { Database } from '../electron/store/database.ts'
 import { CHROMIUM_FLAGS, findChromium } from '../scripts/test-tools.ts'
+import { fillMetrics } from './fill-metrics.ts'
 import type { Metric } from './metric.ts'
 
-const SERIES_COUNT = 300
-const DAY_S = 86_400
 const FRAME_COUNT = 240
 
 export async function run(): Promise<readonly Metric[] | null> {
@@ -22,35 +17,11 @@ export async function run(): Promise<readonly Metric[] | null> {
   if (executablePath === null) return null
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
   try {
-    await fill(path.join(folder, 'month'), { dayCount: 30, stepS: 10 })
-    const { size } = fs.statSync(path.join(folder, 'month', 'loupe.duckdb'))
-    await fill(path.join(folder, 'day'), { dayCount: 1, stepS: 1 })
-    return [
-      { metric: 'database after 30 days of 300 series', unit: 'MB', value: size / 1e6 },
-      ...(await openApp(path.join(folder, 'day'), executablePath)),
-    ]
+    await fillMetrics(folder, { dayCount: 1, stepS: 1 })
+    return await openApp(folder, executablePath)
   } finally {
     fs.rmSync(folder, { recursive: true, force: true })
   }
-}
-
-/** A third of the series have random values. The others are constant, as in an idle cluster. */
-async function fill(
-  dataDirectory: string,
-  { dayCount, stepS }: { readonly dayCount: number; readonly stepS: number },
-): Promise<void> {
-  const database = new Database({ dataDirectory, logger: silentLogger, schema: METRICS_SCHEMA })
-  await database.run(`INSERT INTO metric_series SELECT range, '${LOCAL_CONNECTION_ID}',
-    ['topic_records_in', 'topic_bytes_in', 'topic_bytes_out', 'topic_size'][range % 4 + 1], '', 'topic-' || range // 4
-    FROM range(${SERIES_COUNT})`)
-  const endS = Math.floor(Date.now() / 1_000)
-  for (let startS = endS - dayCount * DAY_S; startS < endS; startS += DAY_S) {
-    await database.run(`INSERT INTO metric_samples
-      SELECT ${startS} + range // ${SERIES_COUNT} * ${stepS}, ${stepS}, range % ${SERIES_COUNT},
-        if(range % 3 = 0, hash(range) % 100000000 / 1000, 1) FROM range(${(DAY_S / stepS) * SERIES_COUNT})`)
-    await new MetricStore(database).tidy((startS + DAY_S) * 1_000)
-  }
-  await database.close()
 }
 
 async function openApp(dataDirectory: string, executablePath: string): Promise<Metric[]> {

@@ -23,7 +23,7 @@ const context = { signal: new AbortController().signal }
 const clock = new ManualClock()
 const connections = connectionsIn(dataDirectory)
 const database = new Database({ dataDirectory, logger, schema: METRICS_SCHEMA })
-const store = new MetricStore(database, { samples: 1_000, summaries: 1_000, series: 1_000 })
+const store = new MetricStore(database, { details: 1_000, summaries: 1_000, series: 1_000 })
 const notifications: string[] = []
 const platform = {
   dataDirectory,
@@ -125,6 +125,20 @@ describe('the collector', () => {
     }
   })
 
+  it('marks a config change, and shows no gap between two readings of a size', async () => {
+    const { admin } = connections.client(connectionId)
+    await admin.alterConfigs({ type: 'topic', name: 'orders' }, [
+      { name: 'retention.ms', operation: 'set', value: '777000' },
+    ])
+    const nextEvents = async () => {
+      await nextSample()
+      const events = await service.events({ connectionId, fromMs: 0, toMs: clock.nowMs() }, context)
+      return events.map(({ text }) => text)
+    }
+    await expect.poll(nextEvents, { timeout: 20_000 }).toEqual(['retention.ms changed for topic orders'])
+    expect(await lastValues({ metric: 'broker_size', by: 'none' }, 1)).toEqual([[expect.any(Number)]])
+  })
+
   it('explains an endpoint that is wrong, gone or slow', async () => {
     reply = { body: '<html>' }
     await expect(add('x', 'jolokia', fakeUrl())).rejects.toThrow('did not respond like Jolokia')
@@ -196,6 +210,14 @@ describe('the collector', () => {
 })
 
 describe('the store', () => {
+  it('runs other statements during a long query, and cancels the query', async () => {
+    const abort = new AbortController()
+    const scan = database.scan('SELECT sum(hash(range)) FROM range(1e13::BIGINT)', [], abort.signal)
+    for (const value of [1, 2, 3]) expect(await database.run(`SELECT ${value} AS value`)).toEqual([{ value }])
+    abort.abort(new RangeError('cancelled'))
+    await expect(scan).rejects.toThrow('cancelled')
+  })
+
   it('summarizes samples above its limit, keeps their peaks, and deletes them after 90 days', async () => {
     const id = ConnectionId.parse('other')
     const fromMs = clock.nowMs()
@@ -210,7 +232,7 @@ describe('the store', () => {
       await store.add(id, { timeMs: fromMs + index * 120_000, samples, events: [] })
     }
     await store.tidy(fromMs + 3_600_000)
-    expect((await database.run('FROM metric_samples')).length).toBeLessThanOrEqual(1_000)
+    expect((await database.run('FROM metric_details')).length).toBeLessThanOrEqual(1_000)
     const { lines, lineCount } = await store.lines(
       id,
       { metric: 'group_lag', by: 'item' },
@@ -219,6 +241,9 @@ describe('the store', () => {
     expect(lineCount).toBe(100)
     expect(lines.map(({ values }) => Math.max(...values.map(Number)))).toEqual([94, 95, 96, 97, 98, 99])
     expect(lines[0]?.values).not.toContain(null)
+    const day = gridOf({ fromMs, toMs: fromMs + 86_400_000 })
+    const summarized = await store.lines(id, { metric: 'group_lag', by: 'none' }, day)
+    expect(summarized.lines[0]?.values.filter(Boolean)).toEqual([4_950])
     await store.tidy(fromMs + 91 * 86_400_000)
     expect(await database.run('FROM metric_series')).toEqual([])
   })

@@ -15,6 +15,8 @@ const LIMITS = { threads: '2', memory_limit: '512MB' } as const
 /** The block size of new files. With the default of 256 KiB, a third of each block of a table with samples is unused. */
 const BLOCK_SIZE = { default_block_size: '65536' } as const
 
+const CANCEL_CHECK_MS = 50
+
 export type SqlValue = string | number | null
 export type SqlRow = Readonly<Record<string, unknown>>
 
@@ -36,6 +38,7 @@ export class Database {
   readonly #options: DatabaseOptions
   readonly #file: string
   #opening: Promise<OpenDatabase> | null = null
+  #lastScan: Promise<unknown> = Promise.resolve()
 
   constructor(options: DatabaseOptions) {
     this.#options = options
@@ -47,6 +50,30 @@ export class Database {
     const { connection } = await this.#open()
     const reader = await connection.runAndReadAll(sql, [...values])
     return reader.getRowObjects()
+  }
+
+  /**
+   * Like `run`, for a query that can take seconds. It has its own connection, so it does not delay other statements. Such
+   * queries run one at a time, because each one occupies a thread that Node.js also needs for files and DNS.
+   */
+  scan(sql: string, values: readonly SqlValue[] = [], signal?: AbortSignal): Promise<readonly SqlRow[]> {
+    const result = this.#lastScan.then(async () => {
+      const connection = await (await this.#open()).instance.connect()
+      // DuckDB ignores an interrupt before the query has started, so a listener is not enough.
+      const timer = setInterval(() => signal?.aborted && connection.interrupt(), CANCEL_CHECK_MS)
+      try {
+        signal?.throwIfAborted()
+        return (await connection.runAndReadAll(sql, [...values])).getRowObjects()
+      } catch (error) {
+        signal?.throwIfAborted()
+        throw error
+      } finally {
+        clearInterval(timer)
+        connection.closeSync()
+      }
+    })
+    this.#lastScan = result.catch(() => null) // the caller receives the error
+    return result
   }
 
   /**
@@ -71,6 +98,7 @@ export class Database {
   }
 
   async close(): Promise<void> {
+    await this.#lastScan
     const openDatabase = await this.#opening?.catch(() => null)
     this.#opening = null
     openDatabase?.connection.closeSync()

@@ -97,7 +97,7 @@ export interface Admin {
     options?: CallOptions,
   ): Promise<readonly DeletedRecords[]>
   describeConfigs(
-    resources: readonly (ConfigResource & { readonly keys?: readonly string[] })[],
+    resources: readonly ConfigQuery[],
     options?: CallOptions,
   ): Promise<readonly ResourceConfigs[]>
   /**
@@ -511,4 +511,12 @@ export interface QuotaChange {
   readonly key: string
   /** Null removes the quota. */
   readonly value: number | null
+}
+
+/** A resource whose configs are read. */
+export interface ConfigQuery extends ConfigResource {
+  /** Default: all configs. */
+  readonly keys?: readonly string[]
+  /** True if synonyms and documentation are not needed. They are most of a response. */
+  readonly isBrief?: boolean
 }

@@ -11,7 +11,13 @@ import type { ClientCore } from '../client-core.ts'
 import { errorOf, throwIfError } from '../failures.ts'
 import { withRetries } from '../retry.ts'
 import { sendItems } from '../send-items.ts'
-import type { ConfigChange, ConfigDescription, ConfigResource, ResourceConfigs } from './admin.ts'
+import type {
+  ConfigChange,
+  ConfigDescription,
+  ConfigQuery,
+  ConfigResource,
+  ResourceConfigs,
+} from './admin.ts'
 
 const RESOURCE_TYPE_IDS = { topic: 2, broker: 4, group: 32 } as const
 const OPERATION_IDS = { set: 0, delete: 1, append: 2, subtract: 3 } as const
@@ -22,8 +28,6 @@ const RESOURCE_SOURCE_IDS: Readonly<Record<ConfigResource['type'], readonly numb
   broker: [2, 3],
   group: [8],
 }
-
-type ConfigQuery = ConfigResource & { readonly keys?: readonly string[] }
 
 /** With this broker id, the request can be sent to any broker. */
 const ANY_BROKER = -1
@@ -42,6 +46,7 @@ export async function describeConfigs(
     work: {
       route: (items) => Promise.resolve(new Map(items.map((item) => [item, brokerOf(item)]))),
       call: async (brokerId, items) => {
+        const hasDetails = items.some(({ isBrief }) => isBrief !== true)
         const response = await core.request(
           describeConfigsApi,
           () => ({
@@ -50,8 +55,8 @@ export async function describeConfigs(
               resourceName: name,
               configurationKeys: keys ?? null,
             })),
-            includeSynonyms: true,
-            includeDocumentation: true,
+            includeSynonyms: hasDetails,
+            includeDocumentation: hasDetails,
           }),
           { broker: brokerId === ANY_BROKER ? 'any' : brokerId, scope },
         )

@@ -12,6 +12,7 @@ import {
   sizeSamples,
   type UntimedEvent,
 } from './admin-samples.ts'
+import { ConfigWatcher } from './config-watcher.ts'
 import type { Endpoint } from './endpoint-reader.ts'
 import type { TimedSample } from './metric-store.ts'
 import { largestItems, type Sample, seriesKey } from './sample.ts'
@@ -21,6 +22,9 @@ const ADMIN_TIMEOUT_MS = 4_000
 
 /** DescribeLogDirs lists every replica, so it is sent only with every sixth sample. */
 const SAMPLES_PER_SIZE = 6
+
+/** Configs are compared with every third sample. */
+const SAMPLES_PER_CONFIG_CHECK = 3
 
 /** The metadata of a large cluster is read less often: on average, this number of partitions per sample. */
 const PARTITIONS_PER_SAMPLE = 10_000
@@ -55,6 +59,7 @@ export class ClusterSampler {
   #scrapes = new Map<string, Scrape>()
   #metadata: Metadata | null = null
   #history: HistorySample | null = null
+  #configs = new ConfigWatcher()
   #round = 0
 
   constructor(sources: ClusterSources) {
@@ -65,6 +70,12 @@ export class ClusterSampler {
   get current(): Sample[] {
     if (this.#isPaused) return []
     return [...this.#latest.values()].flatMap(({ samples }) => samples)
+  }
+
+  /** When the current values of a metric were read. */
+  readAtMs(metric: string): number | undefined {
+    return [...this.#latest.values()].find(({ samples }) => samples.some((one) => one.metric === metric))
+      ?.timeMs
   }
 
   /** The next sample includes these values. */
@@ -78,6 +89,7 @@ export class ClusterSampler {
       this.#latest.clear()
       this.#scrapes.clear()
       this.#metadata = null
+      this.#configs = new ConfigWatcher()
     }
     const events: UntimedEvent[] = []
     const [admin, endpoints] = await Promise.all([this.#readAdmin(events), this.#readEndpoints()])
@@ -129,6 +141,10 @@ export class ClusterSampler {
       this.#metadata = metadata
       this.clusterProblem = null
       fresh.set('metadata', metadataSamples(metadata))
+      const configEvents =
+        this.#round % SAMPLES_PER_CONFIG_CHECK === 0
+          ? this.#configs.check(metadata, (resources) => client.admin.describeConfigs(resources, options))
+          : []
       if (this.#round % (stride * SAMPLES_PER_SIZE) === 0 || !this.#latest.has('sizes')) {
         // Some managed clusters do not support this request. They have no sizes.
         const logDirs = await client.admin
@@ -139,6 +155,7 @@ export class ClusterSampler {
           .catch(() => [])
         fresh.set('sizes', sizeSamples(logDirs))
       }
+      events.push(...(await configEvents))
     } catch (error) {
       this.clusterProblem = describeError(error)
       for (const source of ['metadata', 'sizes', 'history']) this.#latest.delete(source)

@@ -12,7 +12,7 @@ import type { Endpoint } from './endpoint-reader.ts'
 import type { MetricStore } from './metric-store.ts'
 import { MetricsSettings } from './metrics-settings.ts'
 
-/** Old samples are summarized every hour. The first time is earlier, because many sessions are short. */
+/** Samples are summarized every hour. The first time is earlier, because many sessions are short. */
 const TIDY_INTERVAL_MS = 3_600_000
 const FIRST_TIDY_MS = 300_000
 

@@ -1,6 +1,9 @@
 /**
  * Stores samples in DuckDB: all samples for 7 days, and one summary per 10 minutes for 90 days. DuckDB also
  * down-samples, in its own threads. Times are seconds since 1970.
+ *
+ * New samples are in `metric_samples`. `tidy` adds their summaries to `metric_summaries`, and moves them to `metric_details`.
+ * Charts of a day or more therefore do not read the details.
  */
 import { AppError } from '#contract/errors'
 import { METRICS_INTERVAL_MS, type MetricEvent, type MetricLines, type MetricQuery } from '#contract/metrics'
@@ -12,12 +15,10 @@ import { definitionOf, isSelected, type Sample, seriesKey } from './sample.ts'
 export const METRICS_SCHEMA = `
 CREATE TABLE IF NOT EXISTS metric_series (id INTEGER, connection VARCHAR, metric VARCHAR, node VARCHAR, item VARCHAR);
 CREATE TABLE IF NOT EXISTS metric_samples (time UINTEGER, seconds INTEGER, series INTEGER, value DOUBLE);
+CREATE TABLE IF NOT EXISTS metric_details (time UINTEGER, seconds INTEGER, series INTEGER, value DOUBLE);
 CREATE TABLE IF NOT EXISTS metric_summaries (time UINTEGER, seconds INTEGER, series INTEGER, value DOUBLE, low DOUBLE, high DOUBLE);
 CREATE TABLE IF NOT EXISTS metric_events (time UINTEGER, connection VARCHAR, tone VARCHAR, text VARCHAR);
 `
-
-const POINTS =
-  '(SELECT *, value AS low, value AS high FROM metric_samples UNION ALL SELECT * FROM metric_summaries)'
 
 const DAY_S = 86_400
 const FULL_DETAIL_S = 7 * DAY_S
@@ -29,8 +30,8 @@ const MAX_LINES = 6
 const MAX_TABLE_ROWS = 50_000
 export const MAX_EVENTS = 200
 
-/** Limits of all connections together. Above them, samples are summarized earlier, and summaries are deleted earlier. */
-const LIMITS = { samples: 40_000_000, summaries: 10_000_000, series: 100_000 }
+/** Limits of all connections together. Above them, the oldest rows are deleted, and new series are not stored. */
+const LIMITS = { details: 40_000_000, summaries: 10_000_000, series: 100_000 }
 
 export interface TimedSample extends Sample {
   readonly seconds: number
@@ -56,13 +57,31 @@ interface StoredSeries extends Omit<Sample, 'value'> {
 /** The start is a multiple of the step, so that points keep their values when the range moves. @throws AppError invalid-input. */
 export function gridOf({ fromMs, toMs }: Range): Grid {
   if (toMs <= fromMs || fromMs < 0) throw new AppError('invalid-input', 'The range must end after its start.')
-  const stepMs = Math.ceil((toMs - fromMs) / MAX_POINTS / METRICS_INTERVAL_MS) * METRICS_INTERVAL_MS
+  const unitMs = toMs - fromMs >= DAY_S * 1_000 ? SUMMARY_S * 1_000 : METRICS_INTERVAL_MS
+  const stepMs = Math.ceil((toMs - fromMs) / MAX_POINTS / unitMs) * unitMs
   const first = Math.floor(fromMs / stepMs)
   return {
     fromS: (first * stepMs) / 1_000,
     stepS: stepMs / 1_000,
     count: Math.floor(toMs / stepMs) - first + 1,
   }
+}
+
+/** A subquery with the rows from `fromS` until before `toS`. Summaries replace details that are deleted or not needed. */
+function pointsOf({
+  fromS,
+  toS,
+  needsDetails,
+}: {
+  readonly fromS: number
+  readonly toS: number
+  readonly needsDetails: boolean
+}): string {
+  const from = (table: string) => `FROM metric_${table} WHERE time >= ${fromS} AND time < ${toS}`
+  const samples = (table: string) => `SELECT *, value AS low, value AS high ${from(table)}`
+  const summarized = `${samples('samples')} UNION ALL SELECT * ${from('summaries')}`
+  if (!needsDetails) return `(${summarized})`
+  return `(${samples('details')} UNION ALL ${summarized} AND time < (SELECT coalesce(min(time), ${toS}) ${from('details')}))`
 }
 
 export class MetricStore {
@@ -128,18 +147,19 @@ export class MetricStore {
   async lines(
     connection: ConnectionId,
     query: MetricQuery,
-    { fromS, stepS, count }: Grid,
+    { fromS, stepS, count, signal }: Grid & { readonly signal?: AbortSignal },
   ): Promise<Omit<MetricLines, 'current'>> {
     const ids = (await this.series(connection, query)).map(({ id }) => id)
     if (ids.length === 0) return { lines: [], lineCount: 0 }
     const { combine, unit } = definitionOf(query.metric)
     const worst = combine === 'min' ? 'min(low)' : 'max(high)'
-    const rows = await this.#database.run(
+    const points = pointsOf({ fromS, toS: fromS + count * stepS, needsDetails: stepS < SUMMARY_S })
+    const rows = await this.#database.scan(
       `WITH buckets AS (
          SELECT series, (time::BIGINT - ${fromS}) // ${stepS} AS index, min(time::BIGINT - seconds) AS since,
-           ${unit.endsWith('/s') ? 'avg(value)' : worst} AS value
-         FROM ${POINTS} WHERE time >= ${fromS} AND time < ${fromS + count * stepS} AND series IN (${ids.join()}) GROUP BY ALL
-       ), points AS (
+           ${unit.endsWith('/s') ? 'round(weighted_avg(value, greatest(seconds, 1)), 3)' : worst} AS value
+         FROM ${points} WHERE series IN (SELECT unnest([${ids.join()}])) GROUP BY ALL
+       ), points AS MATERIALIZED (
          SELECT ${query.by === 'none' ? "''" : query.by} AS name, index, min(since) AS since, ${combine}(value) AS value
          FROM buckets JOIN metric_series ON id = series GROUP BY ALL
        ), shown AS (
@@ -148,6 +168,8 @@ export class MetricStore {
        )
        SELECT name, index::DOUBLE AS index, since::DOUBLE AS since, value, total::DOUBLE AS total
        FROM points JOIN shown USING (name) ORDER BY name, index`,
+      [],
+      signal,
     )
     const lines = new Map<string, (number | null)[]>()
     for (const { name, index, since, value } of rows) {
@@ -165,9 +187,13 @@ export class MetricStore {
 
   /** The samples of all series. If there are too many, returns the mean of each step. */
   async samples(connection: ConnectionId, { fromMs, toMs }: Range) {
-    const from = `FROM ${POINTS} JOIN metric_series ON id = series
-      WHERE connection = $1 AND time BETWEEN ${Math.floor(fromMs / 1_000)} AND ${Math.ceil(toMs / 1_000)}`
-    const [size] = await this.#database.run(
+    const points = pointsOf({
+      fromS: Math.floor(fromMs / 1_000),
+      toS: Math.ceil(toMs / 1_000) + 1,
+      needsDetails: true,
+    })
+    const from = `FROM ${points} JOIN metric_series ON id = series WHERE connection = $1`
+    const [size] = await this.#database.scan(
       `SELECT count(*) AS count, count(DISTINCT id) AS series, count(DISTINCT time // 60) AS minutes ${from}`,
       [connection],
     )
@@ -175,7 +201,7 @@ export class MetricStore {
       Number(size?.['count']) <= MAX_TABLE_ROWS
         ? 1
         : 60 * Math.ceil((Number(size?.['series']) * Number(size?.['minutes'])) / MAX_TABLE_ROWS)
-    const rows = await this.#database.run(
+    const rows = await this.#database.scan(
       `SELECT time // ${stepS} AS step, metric, node, item, avg(value) AS value ${from} GROUP BY ALL ORDER BY ALL`,
       [connection],
     )
@@ -204,31 +230,36 @@ export class MetricStore {
     }))
   }
 
-  /** Summarizes and deletes old samples. */
+  /** Summarizes new samples, and deletes old rows. */
   tidy(nowMs: number): Promise<void> {
     return this.#write(async () => {
       const run = (sql: string) => this.#database.run(sql)
       const nowS = Math.floor(nowMs / 1_000)
-      const detailS = Math.max(
-        Math.floor((nowS - FULL_DETAIL_S) / SUMMARY_S) * SUMMARY_S,
-        await this.#startWithinLimit('samples'),
-      )
-      // After a crash between these statements, some summaries exist twice. This does not change the charts.
+      const complete = `FROM metric_samples WHERE time < ${Math.floor(nowS / SUMMARY_S) * SUMMARY_S}`
+      // After a crash between these statements, some rows exist twice. This does not change the charts.
       await run(`INSERT INTO metric_summaries
         SELECT max(time), max(time) - min(time::BIGINT - seconds), series, round(avg(value), 3), min(value), max(value)
-        FROM metric_samples WHERE time < ${detailS} GROUP BY series, time // ${SUMMARY_S} ORDER BY 1, 3`)
-      await run(`DELETE FROM metric_samples WHERE time < ${detailS}`)
+        ${complete} GROUP BY series, time // ${SUMMARY_S} ORDER BY 1, 3`)
+      await run(`INSERT INTO metric_details ${complete}`)
+      await run(`DELETE ${complete}`)
+      const detailS = Math.max(
+        Math.floor((nowS - FULL_DETAIL_S) / SUMMARY_S) * SUMMARY_S,
+        await this.#startWithinLimit('details'),
+      )
+      await run(`DELETE FROM metric_details WHERE time < ${detailS}`)
       const startS = Math.max(nowS - RETENTION_S, await this.#startWithinLimit('summaries'))
       for (const table of ['summaries', 'events'])
         await run(`DELETE FROM metric_${table} WHERE time < ${startS}`)
-      await run(`DELETE FROM metric_series WHERE id NOT IN (SELECT DISTINCT series FROM ${POINTS})`)
+      await run(
+        `DELETE FROM metric_series WHERE id NOT IN (SELECT series FROM metric_samples UNION SELECT series FROM metric_summaries)`,
+      )
       this.#series = null
     })
   }
 
   /** Returns the time from which the rows of a table are within its limit. */
-  async #startWithinLimit(table: 'samples' | 'summaries'): Promise<number> {
-    const [row] = await this.#database.run(
+  async #startWithinLimit(table: 'details' | 'summaries'): Promise<number> {
+    const [row] = await this.#database.scan(
       `SELECT max(period + 1)::DOUBLE AS start FROM (
          SELECT period, sum(count(*)) OVER (ORDER BY period DESC) AS total
          FROM (SELECT time // ${SUMMARY_S} AS period FROM metric_${table}) GROUP BY period

@@ -27,15 +27,24 @@ export function createMetricsService(collector: Collector, activity: AppServices
     status: ({ connectionId }) => statusOf(collector, connectionId),
     series: async ({ connectionId, queries, ...range }, { signal }) => {
       const grid = gridOf(range)
-      const { current, sampledAtMs } = collector.samplerOf(connectionId)
+      const sampler = collector.samplerOf(connectionId)
+      const { current, sampledAtMs } = sampler
       // Samples are not taken at the start of a step. With this offset, they line up with their events.
       const startS = grid.fromS + Math.floor(((sampledAtMs ?? 0) % METRICS_INTERVAL_MS) / 1_000)
       const results: MetricLines[] = []
       for (const query of queries) {
-        signal.throwIfAborted()
         const values = current.filter((sample) => isSelected(query, sample)).map(({ value }) => value)
+        const { lines, lineCount } = await store.lines(connectionId, query, { ...grid, signal })
+        // Sizes and groups are not read with every sample. The time since their last reading is not a gap.
+        const indexOf = (timeMs: number) => Math.floor((timeMs / 1_000 - grid.fromS) / grid.stepS)
+        const readIndex = indexOf(sampler.readAtMs(query.metric) ?? 0)
+        for (const { values: points } of lines) {
+          const last = points[readIndex]
+          if (last !== undefined) points.fill(last, readIndex, indexOf(sampledAtMs ?? 0) + 1)
+        }
         results.push({
-          ...(await store.lines(connectionId, query, grid)),
+          lines,
+          lineCount,
           current: values.length === 0 ? null : combineValues(definitionOf(query.metric), values),
         })
       }

@@ -1,0 +1,17 @@
+/** Measures the size of the database after a month of metrics. */
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { fillMetrics } from './fill-metrics.ts'
+import type { Metric } from './metric.ts'
+
+export async function run(): Promise<readonly Metric[]> {
+  const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
+  try {
+    await fillMetrics(folder, { dayCount: 30, stepS: 10 })
+    const { size } = fs.statSync(path.join(folder, 'loupe.duckdb'))
+    return [{ metric: 'database after 30 days of 300 series', unit: 'MB', value: size / 1e6 }]
+  } finally {
+    fs.rmSync(folder, { recursive: true, force: true })
+  }
+}

@@ -1,0 +1,62 @@
+/** Finds config changes by any client. Kafka does not announce them, so the watcher compares the results of DescribeConfigs. */
+import type { KafkaClient } from '#broker'
+import type { Metadata, UntimedEvent } from './admin-samples.ts'
+
+/** A check reads this number of brokers and topics. The next check continues with the others. */
+const RESOURCES_PER_CHECK = 200
+
+/** The config sources that clients can change: topic, broker, and default of all brokers. */
+const DYNAMIC_SOURCE_IDS: Readonly<Record<string, readonly number[]>> = { topic: [1], broker: [2, 3] }
+
+type Values = ReadonlyMap<string, string | null>
+
+export class ConfigWatcher {
+  /** By label. Null if access was denied: further requests would fill the audit log of the cluster. */
+  readonly #known = new Map<string, Values | null>()
+  #position = 0
+
+  /** Returns at most one event. Never rejects. */
+  async check(
+    { brokers, topics }: Metadata,
+    describe: KafkaClient['admin']['describeConfigs'],
+  ): Promise<UntimedEvent[]> {
+    const all = [
+      ...brokers.map(({ brokerId }) => ({ type: 'broker' as const, name: String(brokerId), isBrief: true })),
+      ...[...topics.keys()].sort().map((name) => ({ type: 'topic' as const, name, isBrief: true })),
+    ]
+    const labels = new Set(all.map(labelOf))
+    for (const label of this.#known.keys()) if (!labels.has(label)) this.#known.delete(label)
+    const start = this.#position < all.length ? this.#position : 0
+    this.#position = start + RESOURCES_PER_CHECK
+    const resources = all.slice(start, this.#position).filter((one) => this.#known.get(labelOf(one)) !== null)
+    const results = await describe(resources).catch(() => []) // a later check finds the change
+    const changedLabels = new Set<string>()
+    const changedNames = new Set<string>()
+    for (const result of results) {
+      const label = labelOf(result)
+      if (result.error?.errorName.endsWith('AUTHORIZATION_FAILED')) this.#known.set(label, null)
+      if (result.error !== null) continue
+      const dynamic = result.configs.filter(({ sourceId }) =>
+        DYNAMIC_SOURCE_IDS[result.type]?.includes(sourceId),
+      )
+      const after = new Map(dynamic.map(({ name, value }) => [name, value]))
+      const before = this.#known.get(label) ?? after
+      this.#known.set(label, after)
+      for (const name of [...before.keys(), ...after.keys()]) {
+        if (before.get(name) === after.get(name)) continue
+        changedLabels.add(label)
+        changedNames.add(name)
+      }
+    }
+    if (changedNames.size === 0) return []
+    return [{ tone: 'neutral', text: `${shortList(changedNames)} changed for ${shortList(changedLabels)}` }]
+  }
+}
+
+function labelOf({ type, name }: { readonly type: string; readonly name: string }): string {
+  return `${type} ${name}`
+}
+
+function shortList([first = '', ...others]: ReadonlySet<string>): string {
+  return others.length === 0 ? first : `${first} and ${others.length} more`
+}
