@@ -16,22 +16,36 @@ import { Database } from '../electron/store/database.ts'
 import { runProcess, writeRecordFile } from './kcat-load.ts'
 import type { Metric } from './metric.ts'
 
-const METRICS_CODE = /broker\/metrics\/|request-timing|replica-metrics|mbeans/
+const METRICS_CODE = /broker\/metrics\/|request-timing|replica-metrics|mbeans|perf\/observe/
 const SAMPLE_COUNT = 36
+/** Each load runs for this time before the profile starts, so that V8 has optimized the code, and then again. */
+const LOAD_MS = 8_000
 const LOADS = [
   { name: 'one record per request', count: 40_000, settings: ['-X', 'batch.num.messages=1'] },
-  { name: 'default batches', count: 500_000, settings: [] },
+  { name: 'default batches', count: 200_000, settings: [] },
 ]
+/** Limits the disk space of the loads. */
+const RETENTION = {
+  'log.segment.bytes': '100000000',
+  'log.retention.bytes': '100000000',
+  'log.retention.check.interval.ms': '1000',
+  'log.initial.task.delay.ms': '0',
+  'log.segment.delete.delay.ms': '0',
+}
 
 export async function run(): Promise<readonly Metric[] | null> {
   if (spawnSync('kcat', ['-V']).status !== 0) return null
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
-  const cluster = await startCluster({ brokers: 1, combined: true })
+  const cluster = await startCluster({ brokers: 1, combined: true, configs: RETENTION })
   try {
     const metrics = [...(await comparePercentiles(cluster)), await measureSampling(cluster, folder)]
     for (const { name, count, settings } of LOADS) {
       const { file } = writeRecordFile(folder, 1_000, count)
-      const load = () => runProcess('kcat', ['-P', '-b', cluster.bootstrap, '-t', 'load', ...settings], file)
+      const load = async () => {
+        const endMs = performance.now() + LOAD_MS
+        while (performance.now() < endMs)
+          await runProcess('kcat', ['-P', '-b', cluster.bootstrap, '-t', 'load', ...settings], file)
+      }
       await load()
       metrics.push({
         metric: `metrics in the CPU profile of a broker, ${name}`,
@@ -66,7 +80,7 @@ async function comparePercentiles({ bootstrap, supervisor }: RunningCluster): Pr
   )
   const { value }: { readonly value: Record<string, number> } = Object(await response.json())
   durationsMs.sort((a, b) => a - b)
-  return [50, 75, 95].map((rank) => ({
+  return [50, 75, 95, 99].map((rank) => ({
     metric: `produce time p${rank}, broker ÷ client`,
     unit: '×',
     value: Number(value[`${rank}thPercentile`]) / Number(durationsMs[rank - 1]),

@@ -136,13 +136,14 @@ function process(
 
 function append(
   request: ProduceRequest,
-  { version, services, clientId, session }: RequestContext<BrokerServices>,
+  context: RequestContext<BrokerServices>,
   target: {
     readonly name: string | undefined
     readonly data: { readonly index: number; readonly records: Buffer | null }
     readonly checks: Checks
   },
 ): AppendedPartition {
+  const { version, services, clientId, session } = context
   const { index, records } = target.data
   try {
     if (version < FIRST_SUPPORTED_VERSION) throw new KafkaError('UNSUPPORTED_VERSION')
@@ -162,6 +163,7 @@ function append(
     const refused = target.checks.refused.get(records)
     if (refused !== undefined) throw refused
     const result = services.replicas.append(partition, records, { acks: request.acks, origin: 'client' })
+    context.temporaryBytes = (context.temporaryBytes ?? 0) + result.temporaryBytes
     const commit = {
       partition,
       acks: request.acks,

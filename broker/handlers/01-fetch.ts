@@ -201,11 +201,12 @@ function respond(
   const { metrics, leaderQuota } = services.replicas
   for (const { partition, sizeBytes, partitionResponse } of results) {
     const topic = partition?.topic ?? null
-    metrics.topics.mark('TotalFetchRequests', topic)
-    if (FAILED_READS.has(partitionResponse.errorCode ?? 0)) metrics.topics.mark('FailedFetchRequests', topic)
+    metrics.topics.meters.TotalFetchRequests.mark(topic)
+    if (FAILED_READS.has(partitionResponse.errorCode ?? 0))
+      metrics.topics.meters.FailedFetchRequests.mark(topic)
     if (followerId !== null && partition?.isThrottledAsLeader) leaderQuota.record(sizeBytes)
     if (partition === null || sizeBytes === 0) continue
-    if (followerId === null) metrics.topics.mark('BytesOut', topic, sizeBytes)
+    if (followerId === null) metrics.topics.meters.BytesOut.mark(topic, sizeBytes)
     else metrics.countReplication('Out', sizeBytes, partition.image.addingReplicas.includes(followerId))
   }
   return {

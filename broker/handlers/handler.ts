@@ -23,6 +23,8 @@ export interface RequestContext<Services> {
   readonly services: Services
   /** Memory for large byte fields of the response. */
   readonly buffers: BufferPool
+  /** The handler adds the memory that it used to convert records, for the metric `TemporaryMemoryBytes`. */
+  temporaryBytes?: number
   /**
    * Registers a task that runs once: after the response was sent or dropped, or if no response was created.
    */

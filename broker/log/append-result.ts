@@ -8,6 +8,7 @@ import { MAX_RELATIVE_OFFSET } from './segment.ts'
 export function appendResult(
   headers: readonly BatchHeader[],
   log: { readonly logAppendTimeMs: number; readonly logStartOffset: number },
+  temporaryBytes = 0,
 ): AppendResult {
   let maxTimestampMs: Int64 = -1
   let sizeBytes = 0
@@ -23,6 +24,7 @@ export function appendResult(
     isDuplicate: false,
     maxTimestampMs,
     sizeBytes,
+    temporaryBytes,
   }
 }
 
@@ -39,6 +41,7 @@ export function duplicateResult(
     isDuplicate: true,
     maxTimestampMs: batch.timestampMs,
     sizeBytes: 0,
+    temporaryBytes: 0,
   }
 }
 

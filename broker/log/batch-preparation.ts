@@ -13,7 +13,7 @@ import {
 } from '../wire/record-batch.ts'
 import { forEachRecord, recompressBatch } from '../wire/record-batch-records.ts'
 import { validateProducedBatches } from '../wire/record-batch-validation.ts'
-import { type AppendOrigin, forcedCompression } from './log-types.ts'
+import { type AppendOrigin, type AppendResult, forcedCompression } from './log-types.ts'
 
 /**
  * Validates and converts produced batches before the log assigns their offsets. Usually only the header is
@@ -87,11 +87,13 @@ export function convertForAppend(
   bytes: Buffer,
   headers: readonly BatchHeader[],
   options: PreparationOptions,
-): PreparedBatches {
+): PreparedBatches & Pick<AppendResult, 'temporaryBytes'> {
   const { config } = options
+  let temporaryBytes = 0
   for (const header of headers) {
     if (header.isControl) continue
-    if (config.cleanupPolicy.isCompact || options.isStrict) checkRecords(bytes, header, options)
+    if (config.cleanupPolicy.isCompact || options.isStrict)
+      temporaryBytes += checkRecords(bytes, header, options)
   }
   const forcedType = forcedCompression(config)
   const needsRecompression =
@@ -105,8 +107,10 @@ export function convertForAppend(
       `${converted.bytes.length} bytes do not fit into a segment of ${config.segmentBytes}`,
     )
   }
-  if (config.messageTimestampType === 'CreateTime') return converted
-  return setAppendTimes(converted, options.nowMs)
+  if (needsRecompression) temporaryBytes += converted.bytes.length
+  const result =
+    config.messageTimestampType === 'CreateTime' ? converted : setAppendTimes(converted, options.nowMs)
+  return { bytes: result.bytes, headers: result.headers, temporaryBytes }
 }
 
 /** Writes consecutive offsets and the leader epoch into the batches. Changes the buffer in place. */
@@ -139,7 +143,7 @@ export function checkFetchedBatches(records: Buffer, endOffset: number): BatchHe
     if (header.baseOffset < nextOffset) {
       throw new KafkaError(
         'OFFSET_OUT_OF_RANGE',
-        `The leader sent offset ${header.baseOffset} , but the follower expected ${nextOffset} or later`,
+        `The leader sent offset ${header.baseOffset}, but the follower expected ${nextOffset} or later`,
       )
     }
     nextOffset = header.lastOffset + 1
@@ -147,11 +151,14 @@ export function checkFetchedBatches(records: Buffer, endOffset: number): BatchHe
   return headers
 }
 
-function checkRecords(bytes: Buffer, header: BatchHeader, options: PreparationOptions): void {
+/** Returns the number of decompressed bytes. */
+function checkRecords(bytes: Buffer, header: BatchHeader, options: PreparationOptions): number {
   const errors: RecordError[] = []
   const requiresKeys = options.config.cleanupPolicy.isCompact
   let index = 0
+  let decompressedBytes = 0
   forEachRecord(bytes, header, (view) => {
+    if (header.compression !== 'none') decompressedBytes = view.bytes.length
     const reject = (message: string) => {
       if (errors.length < MAX_RECORD_ERRORS) errors.push({ batchIndex: index, message })
     }
@@ -161,7 +168,7 @@ function checkRecords(bytes: Buffer, header: BatchHeader, options: PreparationOp
     index += 1
   })
   const first = errors[0]
-  if (first === undefined) return
+  if (first === undefined) return decompressedBytes
   throw new InvalidRecordsError(`One or more records were rejected: ${first.message}`, errors)
 }
 

@@ -98,6 +98,8 @@ export interface AppendResult {
   readonly isDuplicate: boolean
   readonly maxTimestampMs: Int64
   readonly sizeBytes: number
+  /** The size of the records that were decompressed for validation, and of the batches that were converted. */
+  readonly temporaryBytes: number
 }
 
 /** Options of `PartitionLog.read`. */

@@ -252,11 +252,11 @@ export class PartitionLog {
       this.#producers.check(header)
     }
     const { leaderEpoch } = options
-    const { bytes, headers } = convertForAppend(records, producedHeaders, preparation)
+    const { bytes, headers, temporaryBytes } = convertForAppend(records, producedHeaders, preparation)
     const placedHeaders = placeBatches(bytes, headers, { baseOffset: this.#logEndOffset, leaderEpoch })
     this.#write(bytes, placedHeaders)
-    const logAppendTimeMs = isBrokerTime ? nowMs : -1
-    return appendResult(placedHeaders, { logAppendTimeMs, logStartOffset: this.#logStartOffset })
+    const log = { logAppendTimeMs: isBrokerTime ? nowMs : -1, logStartOffset: this.#logStartOffset }
+    return appendResult(placedHeaders, log, temporaryBytes)
   }
 
   /**

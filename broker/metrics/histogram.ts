@@ -1,5 +1,5 @@
 /**
- * The distribution of a value. Kafka keeps a random sample of 1,028 values. Loupe counts all values in logarithmic
+ * The distribution of a value. Kafka keeps a random sample of 1,028 values. Loupe counts values in logarithmic
  * buckets, because this is faster. A percentile differs from the exact one by at most 3.2 %.
  */
 import type { Clock } from '../base/clock.ts'
@@ -32,15 +32,14 @@ export class Histogram {
   #max = 0
   #decayedAtMs = 0
 
-  /** `value` is at least 0. `nowMs` is monotonic. */
-  record(value: number, nowMs: number): void {
+  /** `value` is at least 0. `nowMs` is monotonic. The value counts `weight` times. */
+  record(value: number, nowMs: number, weight = 1): void {
     if (nowMs - this.#decayedAtMs >= DECAY_INTERVAL_MS) this.#decay(nowMs)
-    asFloat[0] = value
-    const bucket = Math.max(0, Math.min(BUCKET_COUNT - 1, ((asBits[0] ?? 0) >> SHIFT) - FIRST_BUCKET))
-    this.#weights[bucket] = (this.#weights[bucket] ?? 0) + 1
-    this.#count += 1
-    this.#sum += value
-    this.#sumOfSquares += value * value
+    const bucket = bucketOf(value)
+    this.#weights[bucket] = (this.#weights[bucket] ?? 0) + weight
+    this.#count += weight
+    this.#sum += value * weight
+    this.#sumOfSquares += value * value * weight
     if (value < this.#min) this.#min = value
     if (value > this.#max) this.#max = value
   }
@@ -79,10 +78,16 @@ export class Histogram {
 
   #decay(nowMs: number): void {
     const factor = Math.exp((this.#decayedAtMs - nowMs) * DECAY_PER_MS)
-    for (let index = 0; index < BUCKET_COUNT; index += 1)
+    const last = bucketOf(this.#max)
+    for (let index = bucketOf(this.#min); index <= last; index += 1)
       this.#weights[index] = (this.#weights[index] ?? 0) * factor
     this.#decayedAtMs = nowMs
   }
+}
+
+function bucketOf(value: number): number {
+  asFloat[0] = value
+  return Math.max(0, Math.min(BUCKET_COUNT - 1, ((asBits[0] ?? 0) >> SHIFT) - FIRST_BUCKET))
 }
 
 /** The rate and the duration of an operation. */

@@ -6,6 +6,7 @@ import { MBeanRegistry } from './mbean-registry.ts'
 import { Meter } from './meter.ts'
 import { formatObjectName, parseObjectName } from './object-name.ts'
 import { prometheusText } from './prometheus.ts'
+import { ApiMetrics } from './request-metrics.ts'
 
 const { signal } = new AbortController()
 
@@ -61,6 +62,38 @@ describe('a histogram', () => {
     histogram.record(900, 0)
     histogram.record(0, 600_000)
     expect(histogram.attributes()).toMatchObject({ Max: 900, '99thPercentile': 0 })
+  })
+})
+
+describe('the selection of timed requests', () => {
+  /** Every fifth request takes 100 ms, and the others take 1 ms. */
+  function load(ratesPerSecond: readonly number[]) {
+    const api = new ApiMetrics(new ManualClock(), 'Produce')
+    const histogram = new Histogram()
+    const timedCounts = ratesPerSecond.map((rate) => {
+      let timedCount = 0
+      for (let index = 0; index < rate; index += 1) {
+        const weight = api.nextWeight()
+        api.countRequest(9)
+        if (weight === 0) continue
+        timedCount += 1
+        histogram.record(index % 5 === 0 ? 100 : 1, 0, weight)
+      }
+      api.tick(0)
+      return timedCount
+    })
+    return { timedCounts, histogram }
+  }
+
+  it('times all requests at a low rate, also after a high rate', () => {
+    expect(load([50, 50, 1_000, 10, 10]).timedCounts).toEqual([50, 50, 1_000, expect.any(Number), 10])
+  })
+
+  it('times few requests at a high rate, without a bias from a repeating pattern', () => {
+    const { timedCounts, histogram } = load(Array.from({ length: 20 }, () => 500))
+    expect(Math.max(...timedCounts.slice(1))).toBeLessThan(55)
+    expect(histogram.mean / 20.8).toBeCloseTo(1, 1)
+    expect(Number(histogram.attributes()['Count']) / 10_000).toBeCloseTo(1, 1)
   })
 })
 

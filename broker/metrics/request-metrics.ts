@@ -1,13 +1,25 @@
-/** The rate, errors and times of requests by API, as in Kafka's `RequestMetrics`. */
+/**
+ * The rate, errors and times of requests by API, as in Kafka's `RequestMetrics`. Counts are exact. Kafka times every
+ * request and keeps a sample of the times. Loupe selects the sample first, because reading the clock is the main cost.
+ */
 import type { Clock } from '../base/clock.ts'
 import { Histogram } from './histogram.ts'
 import type { MBeanRegistry } from './mbean-registry.ts'
 import { Meter } from './meter.ts'
 
-/** A request and the times of its steps, in monotonic milliseconds. */
+/** Up to this rate, every request of an API is timed. Above it, about this number of requests per second are. */
+const TIMED_PER_SECOND = 50
+
+/** Steps of the golden ratio select requests evenly, even if the load has a repeating pattern. */
+const SELECTION_RANGE = 1 << 24
+const SELECTION_STEP = 10_368_889
+
+/** A timed request. Times are monotonic milliseconds. */
 export interface RequestTimes {
-  readonly version: number
+  /** The number of requests that this one represents. */
+  readonly weight: number
   readonly sizeBytes: number
+  readonly temporaryBytes: number
   /** The last byte of the request has arrived. */
   readonly receivedMs: number
   readonly startedMs: number
@@ -20,6 +32,7 @@ export interface RequestTimes {
 
 const HISTOGRAMS = [
   'RequestBytes',
+  'TemporaryMemoryBytes',
   'TotalTimeMs',
   'RequestQueueTimeMs',
   'LocalTimeMs',
@@ -28,58 +41,90 @@ const HISTOGRAMS = [
   'ResponseSendTimeMs',
 ] as const
 
-/** The metrics of one API. */
+/** The metrics of one API. A typical request changes only integers in this object. `updateMeters` moves them to the meters. */
 export class ApiMetrics {
   /** Number of requests that wait for replicas, records or other members. */
   waitingCount = 0
+  completedCount = 0
+  #selection = 0
+  #selectionLimit = SELECTION_RANGE
+  #lastVersion = 0
+  #countInMeters = 0
+  #newSuccessCount = 0
   readonly versions = new Map<number, Meter>()
   readonly errors = new Map<number, Meter>()
-  readonly histograms = {
-    RequestBytes: new Histogram(),
-    TotalTimeMs: new Histogram(),
-    RequestQueueTimeMs: new Histogram(),
-    LocalTimeMs: new Histogram(),
-    RemoteTimeMs: new Histogram(),
-    ResponseQueueTimeMs: new Histogram(),
-    ResponseSendTimeMs: new Histogram(),
-  }
+  readonly histograms
   readonly #clock: Clock
+  #countAtTick = 0
 
-  constructor(clock: Clock) {
+  constructor(clock: Clock, name: string) {
     this.#clock = clock
+    this.histograms = {
+      RequestBytes: new Histogram(),
+      TemporaryMemoryBytes: name === 'Produce' || name === 'Fetch' ? new Histogram() : null,
+      TotalTimeMs: new Histogram(),
+      RequestQueueTimeMs: new Histogram(),
+      LocalTimeMs: new Histogram(),
+      RemoteTimeMs: new Histogram(),
+      ResponseQueueTimeMs: new Histogram(),
+      ResponseSendTimeMs: new Histogram(),
+    }
+  }
+
+  /** Returns the weight of the next request, or 0 if it is not timed. */
+  nextWeight(): number {
+    this.#selection = (this.#selection + SELECTION_STEP) & (SELECTION_RANGE - 1)
+    return this.#selection < this.#selectionLimit ? SELECTION_RANGE / this.#selectionLimit : 0
+  }
+
+  countRequest(version: number): void {
+    if (version !== this.#lastVersion) this.updateMeters()
+    this.#lastVersion = version
+    this.completedCount += 1
+  }
+
+  countError(code = 0): void {
+    if (code === 0) this.#newSuccessCount += 1
+    else this.#add(this.errors, code, 1)
+  }
+
+  /** Call it before you read the meters. */
+  updateMeters(): void {
+    this.#add(this.versions, this.#lastVersion, this.completedCount - this.#countInMeters)
+    this.#add(this.errors, 0, this.#newSuccessCount)
+    this.#countInMeters = this.completedCount
+    this.#newSuccessCount = 0
   }
 
   /** Records a request whose response was sent at `nowMs`. */
   record(times: RequestTimes, nowMs: number): void {
     const { histograms } = this
-    this.#mark(this.versions, times.version, nowMs)
-    histograms.RequestBytes.record(times.sizeBytes, nowMs)
-    histograms.TotalTimeMs.record(nowMs - times.receivedMs, nowMs)
-    histograms.RequestQueueTimeMs.record(times.startedMs - times.receivedMs, nowMs)
-    histograms.LocalTimeMs.record(times.handledMs - times.startedMs, nowMs)
-    histograms.RemoteTimeMs.record(times.completedMs - times.handledMs, nowMs)
-    histograms.ResponseQueueTimeMs.record(times.sendingMs - times.completedMs, nowMs)
-    histograms.ResponseSendTimeMs.record(nowMs - times.sendingMs, nowMs)
+    const { weight } = times
+    histograms.RequestBytes.record(times.sizeBytes, nowMs, weight)
+    histograms.TemporaryMemoryBytes?.record(times.temporaryBytes, nowMs, weight)
+    histograms.TotalTimeMs.record(nowMs - times.receivedMs, nowMs, weight)
+    histograms.RequestQueueTimeMs.record(times.startedMs - times.receivedMs, nowMs, weight)
+    histograms.LocalTimeMs.record(times.handledMs - times.startedMs, nowMs, weight)
+    histograms.RemoteTimeMs.record(times.completedMs - times.handledMs, nowMs, weight)
+    histograms.ResponseQueueTimeMs.record(times.sendingMs - times.completedMs, nowMs, weight)
+    histograms.ResponseSendTimeMs.record(nowMs - times.sendingMs, nowMs, weight)
   }
 
-  /** Counts each error code in a response, including NONE, as Kafka does. */
-  countErrors(response: unknown, nowMs: number): void {
-    if (typeof response !== 'object' || response === null) return
-    const fields = response as Readonly<Record<string, unknown>> // any object can be indexed
-    for (const key in fields) {
-      const value = fields[key]
-      if (key === 'errorCode' && typeof value === 'number') this.#mark(this.errors, value, nowMs)
-      else if (Array.isArray(value)) for (const item of value) this.countErrors(item, nowMs)
-    }
+  /** Updates the rates and the share of timed requests. Call it every second. */
+  tick(nowMs: number): void {
+    const timedShare = Math.min(1, TIMED_PER_SECOND / (this.completedCount - this.#countAtTick))
+    this.#selectionLimit = (SELECTION_RANGE * timedShare) | 0
+    this.#countAtTick = this.completedCount
+    this.updateMeters()
+    for (const meter of this.versions.values()) meter.mark(0, nowMs)
+    for (const meter of this.errors.values()) meter.mark(0, nowMs)
   }
 
-  #mark(meters: Map<number, Meter>, key: number, nowMs: number): void {
-    let meter = meters.get(key)
-    if (meter === undefined) {
-      meter = new Meter(this.#clock)
-      meters.set(key, meter)
-    }
-    meter.mark(1, nowMs)
+  #add(meters: Map<number, Meter>, key: number, count: number): void {
+    if (count === 0) return
+    const meter = meters.get(key) ?? new Meter(this.#clock)
+    meters.set(key, meter)
+    meter.count += count
   }
 }
 
@@ -87,6 +132,7 @@ export class ApiMetrics {
 export class RequestMetrics {
   readonly clock: Clock
   readonly #apis = new Map<string, ApiMetrics>()
+  readonly #byKey: (ApiMetrics | undefined)[] = []
 
   constructor(clock: Clock) {
     this.clock = clock
@@ -96,33 +142,41 @@ export class RequestMetrics {
   of(name: string): ApiMetrics {
     const known = this.#apis.get(name)
     if (known !== undefined) return known
-    const api = new ApiMetrics(this.clock)
+    const api = new ApiMetrics(this.clock, name)
     this.#apis.set(name, api)
     return api
+  }
+
+  /** Like `of`, but faster. */
+  ofApi(api: { readonly key: number; readonly name: string }): ApiMetrics {
+    return (this.#byKey[api.key] ??= this.of(api.name))
+  }
+
+  /** Call it every second. */
+  tick(nowMs: number): void {
+    for (const api of this.#apis.values()) api.tick(nowMs)
   }
 
   register(registry: MBeanRegistry, errorNameOf: (code: number) => string): void {
     const prefix = 'kafka.network:type=RequestMetrics,name='
     const apis = () => [...this.#apis].map(([request, api]) => [{ request }, api] as const)
     for (const name of HISTOGRAMS)
-      registry.addEach(prefix + name, apis, (api) => api.histograms[name].attributes())
-    registry.addEach(
-      `${prefix}RequestsPerSec`,
-      () =>
-        apis().flatMap(([tags, api]) =>
-          [...api.versions].map(
-            ([version, meter]) => [{ ...tags, version: String(version) }, meter] as const,
-          ),
-        ),
-      (meter) => meter.attributes('requests'),
-    )
-    registry.addEach(
-      `${prefix}ErrorsPerSec`,
-      () =>
-        apis().flatMap(([tags, api]) =>
-          [...api.errors].map(([code, meter]) => [{ ...tags, error: errorNameOf(code) }, meter] as const),
-        ),
-      (meter) => meter.attributes('requests'),
-    )
+      registry.addEach(
+        prefix + name,
+        () => apis().filter(([, api]) => api.histograms[name] !== null),
+        (api) => ({ ...api.histograms[name]?.attributes(), Count: api.completedCount }),
+      )
+    const addMeters = (name: string, list: 'versions' | 'errors', tagOf: (key: number) => object) =>
+      registry.addEach(
+        prefix + name,
+        () =>
+          apis().flatMap(([tags, api]) => {
+            api.updateMeters()
+            return [...api[list]].map(([key, meter]) => [{ ...tags, ...tagOf(key) }, meter] as const)
+          }),
+        (meter) => meter.attributes('requests'),
+      )
+    addMeters('RequestsPerSec', 'versions', (version) => ({ version: String(version) }))
+    addMeters('ErrorsPerSec', 'errors', (code) => ({ error: errorNameOf(code) }))
   }
 }

@@ -25,54 +25,89 @@ const NAMES = [
 /** The name of a meter without `PerSec`. */
 export type TopicMeterName = (typeof NAMES)[number]
 
-/** The MBean of a topic appears with its first event, as in Kafka. */
-export class TopicMetrics {
+/** A meter for all topics, and one for each topic. The meter of a topic appears with its first event, as in Kafka. */
+class TopicMeter {
+  readonly total: Meter
+  readonly topics = new Map<string, Meter>()
   readonly #clock: Clock
-  readonly #meters: ReadonlyMap<
-    TopicMeterName,
-    { readonly total: Meter; readonly topics: Map<string, Meter> }
-  >
 
   constructor(clock: Clock) {
     this.#clock = clock
-    this.#meters = new Map(NAMES.map((name) => [name, { total: new Meter(clock), topics: new Map() }]))
+    this.total = new Meter(clock)
   }
 
   /** `topic` is an existing topic, so that clients cannot create meters. Null counts only in the total. */
-  mark(name: TopicMeterName, topic: string | null, count = 1): void {
-    const meters = this.#meters.get(name)
-    if (meters === undefined) return
-    meters.total.count += count
+  mark(topic: string | null, count = 1): void {
+    this.total.count += count
     if (topic === null) return
-    let meter = meters.topics.get(topic)
+    let meter = this.topics.get(topic)
     if (meter === undefined) {
       meter = new Meter(this.#clock)
-      meters.topics.set(topic, meter)
+      this.topics.set(topic, meter)
     }
     meter.count += count
   }
+}
+
+/** All traffic meters of a broker. */
+export class TopicMetrics {
+  readonly meters: Readonly<Record<TopicMeterName, TopicMeter>>
+  /** Consecutive appends to one topic are added up here, and are moved to the six meters together. */
+  #appendedTopic = ''
+  #batchCount = 0
+  #recordCount = 0
+  #sizeBytes = 0
+
+  constructor(clock: Clock) {
+    const entries = NAMES.map((name) => [name, new TopicMeter(clock)])
+    this.meters = Object.fromEntries(entries)
+  }
+
+  /** Counts a batch that the leader has appended. */
+  countAppend(topic: string, recordCount: number, sizeBytes: number): void {
+    if (topic !== this.#appendedTopic) {
+      this.#updateMeters()
+      this.#appendedTopic = topic
+    }
+    this.#batchCount += 1
+    this.#recordCount += recordCount
+    this.#sizeBytes += sizeBytes
+  }
+
+  #updateMeters(): void {
+    if (this.#batchCount === 0) return
+    this.meters.TotalProduceRequests.mark(this.#appendedTopic, this.#batchCount)
+    this.meters.MessagesIn.mark(this.#appendedTopic, this.#recordCount)
+    this.meters.BytesIn.mark(this.#appendedTopic, this.#sizeBytes)
+    this.#batchCount = 0
+    this.#recordCount = 0
+    this.#sizeBytes = 0
+  }
 
   /** Updates the rates. Call it every second: `mark` runs for each partition of a request, so it does not read the clock. */
-  tick(): void {
-    const nowMs = this.#clock.monotonicMs()
-    for (const { total, topics } of this.#meters.values()) {
+  tick(nowMs: number): void {
+    this.#updateMeters()
+    for (const { total, topics } of Object.values(this.meters)) {
       total.mark(0, nowMs)
       for (const meter of topics.values()) meter.mark(0, nowMs)
     }
   }
 
   removeTopic(topic: string): void {
-    for (const { topics } of this.#meters.values()) topics.delete(topic)
+    this.#updateMeters()
+    for (const { topics } of Object.values(this.meters)) topics.delete(topic)
   }
 
   register(registry: MBeanRegistry): void {
-    for (const [name, { total, topics }] of this.#meters) {
+    for (const [name, { total, topics }] of Object.entries(this.meters)) {
       const eventType = /Bytes|Messages/.exec(name)?.[0].toLowerCase() ?? 'requests'
       const prefix = `kafka.server:type=BrokerTopicMetrics,name=${name}PerSec`
-      registry.add(prefix, () => total.attributes(eventType))
       registry.addEach(
         prefix,
-        () => [...topics].map(([topic, meter]) => [{ topic }, meter] as const),
+        () => {
+          this.#updateMeters()
+          return [[{}, total] as const, ...[...topics].map(([topic, meter]) => [{ topic }, meter] as const)]
+        },
         (meter) => meter.attributes(eventType),
       )
     }

@@ -25,7 +25,7 @@ export function registerBrokerMBeans(
 ): void {
   const { replicas, image, telemetry } = services
   replicas.metrics.topics.register(registry)
-  tickListeners.push(() => replicas.metrics.topics.tick())
+  tickListeners.push((nowMs) => replicas.metrics.topics.tick(nowMs))
   registry.addGauges('kafka.server:type=KafkaServer', {
     BrokerState: state,
     ClusterId: () => services.clusterId,

@@ -81,6 +81,17 @@ it('counts records, bytes, requests and errors exactly, and forgets a deleted to
   await expect.poll(() => topicCount('MessagesIn'), { timeout: 20_000 }).toBeUndefined()
 })
 
+it('measures the memory for the decompression of a batch', async () => {
+  const configs = new Map([['cleanup.policy', 'compact']])
+  await client.admin.createTopics([{ name: 'zipped', partitionCount: 1, replicationFactor: 1, configs }])
+  const producer = client.producer({ compression: 'gzip' })
+  const sendAndRead = async () => {
+    await producer.send({ topic: 'zipped', partition: 0, key: Buffer.from('k'), value: Buffer.alloc(5_000) })
+    return read('kafka.network:type=RequestMetrics,request=Produce,name=TemporaryMemoryBytes/Max')
+  }
+  await expect.poll(sendAndRead, { timeout: 20_000 }).toBe(5_010)
+})
+
 it('pushes with OTLP', async () => {
   await expect
     .poll(() => pushed, { timeout: 20_000 })

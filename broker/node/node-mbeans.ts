@@ -11,13 +11,17 @@ import type { Listener } from '../net/listener.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 import type { AuthenticationCounts } from './request-loop.ts'
 
+/** The default of Kafka's metrics.sample.window.ms. */
+const IDLE_WINDOW_S = 30
+
 /** Both roles of a combined node share one instance, as they share a JVM in Kafka. It exists until the thread ends. */
 export class NodeMBeans {
   readonly registry: MBeanRegistry
   readonly requests: RequestMetrics
   /** These functions run every second. They share one timer, because each timer wakes an idle node. */
-  readonly tickListeners: (() => void)[] = []
+  readonly tickListeners: ((nowMs: number) => void)[] = []
   readonly #idleNs: Meter
+  readonly #recentIdle: { readonly atMs: number; readonly idleNs: number }[] = []
   readonly #listeners = new Map<Listener, AuthenticationCounts>()
 
   constructor(clock: Clock, node: { readonly nodeId: number; readonly release: string }) {
@@ -52,9 +56,12 @@ export class NodeMBeans {
     registerMemory(registry)
   }
 
-  /** The part of the last minute in which the event loop had no work, from 0 to 1. */
+  /** The part of the last 30 seconds in which the event loop had no work, from 0 to 1. */
   get idleRatio(): number {
-    return Math.min(1, this.#idleNs.rate / 1e9)
+    const first = this.#recentIdle[0]
+    const last = this.#recentIdle.at(-1)
+    if (first === undefined || last === undefined || first === last) return 1
+    return Math.min(1, (last.idleNs - first.idleNs) / 1e6 / (last.atMs - first.atMs))
   }
 
   addListener(name: string, listener: Listener, counts: AuthenticationCounts): void {
@@ -84,7 +91,10 @@ export class NodeMBeans {
       delays.record(Math.max(0, nowMs - lastMs - SECOND_MS), nowMs)
       lastMs = nowMs
       markIdle()
-      for (const listener of this.tickListeners) listener()
+      this.#recentIdle.push({ atMs: nowMs, idleNs: this.#idleNs.count })
+      if (this.#recentIdle.length > IDLE_WINDOW_S) this.#recentIdle.shift()
+      this.requests.tick(nowMs)
+      for (const listener of this.tickListeners) listener(nowMs)
     })
     this.registry.add('kafka.server:type=KafkaRequestHandlerPool,name=RequestHandlerAvgIdlePercent', () => {
       markIdle()

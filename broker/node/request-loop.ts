@@ -122,7 +122,7 @@ export class RequestLoop<Services> implements FrameProcessor {
         receivedMs,
       })
     const request = handler.api.request.decode(reader, header.apiVersion)
-    call.timing?.onDecoded(handler.api, request)
+    call.timing?.onDecoded(request)
     return this.#handle(handler, request, call)
   }
 
@@ -147,6 +147,7 @@ export class RequestLoop<Services> implements FrameProcessor {
         session,
         services: this.#options.services,
         buffers: this.#buffers,
+        temporaryBytes: 0,
         onSent: (task) => {
           assert(call.onSent === null, 'a response has one onSent callback')
           call.onSent = task
@@ -183,7 +184,7 @@ export class RequestLoop<Services> implements FrameProcessor {
       if (isLogin && authentication.identity !== null) this.authentications.successful += 1
       if (isLogin && Reflect.get(Object(response), 'errorCode') > 0) this.authentications.failed += 1
       const encoded = encode(response)
-      return call.timing?.complete(response, encoded) ?? encoded
+      return call.timing?.complete(response, encoded, call.context.temporaryBytes) ?? encoded
     }
     const recover = (error: unknown): Response => {
       call.timing?.stopWaiting()

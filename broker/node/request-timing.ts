@@ -2,19 +2,19 @@ import { followerOf } from '../handlers/01-fetch.ts'
 import type { ApiMetrics, RequestMetrics, RequestTimes } from '../metrics/request-metrics.ts'
 import type { Response } from '../net/server-connection.ts'
 import type { AnyApiCodec } from '../wire/codec.ts'
-import { type FetchRequest, fetch } from '../wire/generated/fetch.ts'
+import { type FetchRequest, type FetchResponseInput, fetch } from '../wire/generated/fetch.ts'
+import { type ProduceResponseInput, produce } from '../wire/generated/produce.ts'
 
-/** Measures the steps of one request, and records them when the response is sent. */
-export class RequestTiming implements RequestTimes {
-  readonly receivedMs: number
-  readonly startedMs: number
-  handledMs = 0
-  completedMs = 0
-  sendingMs = 0
-  readonly version: number
-  readonly sizeBytes: number
+type Times = Record<keyof RequestTimes, number>
+
+/** Counts one request. If the request is selected for timing, also measures its steps. */
+export class RequestTiming {
   readonly #metrics: RequestMetrics
   readonly #api: ApiMetrics
+  readonly #key: number
+  readonly #version: number
+  /** Null if the request is not timed. */
+  readonly #times: Times | null = null
   /** Kafka also counts a fetch as `FetchConsumer` or `FetchFollower`. */
   #fetchKind: ApiMetrics | null = null
   #isWaiting = false
@@ -25,22 +25,32 @@ export class RequestTiming implements RequestTimes {
     frame: { readonly version: number; readonly sizeBytes: number; readonly receivedMs: number },
   ) {
     this.#metrics = metrics
-    this.#api = metrics.of(api.name)
-    this.version = frame.version
-    this.sizeBytes = frame.sizeBytes
-    this.receivedMs = frame.receivedMs
-    this.startedMs = metrics.clock.monotonicMs()
+    this.#api = metrics.ofApi(api)
+    this.#key = api.key
+    this.#version = frame.version
+    const weight = this.#api.nextWeight()
+    if (weight === 0) return
+    this.#times = {
+      weight,
+      sizeBytes: frame.sizeBytes,
+      temporaryBytes: 0,
+      receivedMs: frame.receivedMs,
+      startedMs: metrics.clock.monotonicMs(),
+      handledMs: 0,
+      completedMs: 0,
+      sendingMs: 0,
+    }
   }
 
-  onDecoded(api: AnyApiCodec, request: unknown): void {
-    if (api.key !== fetch.key) return
+  onDecoded(request: unknown): void {
+    if (this.#key !== fetch.key) return
     const follower = followerOf(request as FetchRequest) // the key determines the type
     this.#fetchKind = this.#metrics.of(follower === null ? 'FetchConsumer' : 'FetchFollower')
   }
 
   /** The handler has returned without a response. */
   startWaiting(): void {
-    this.handledMs = this.#metrics.clock.monotonicMs()
+    if (this.#times !== null) this.#times.handledMs = this.#metrics.clock.monotonicMs()
     this.#isWaiting = true
     this.#api.waitingCount += 1
   }
@@ -50,25 +60,57 @@ export class RequestTiming implements RequestTimes {
     this.#isWaiting = false
   }
 
-  /** Returns the response with callbacks that end the measurement. `body` is the response before it was encoded. */
-  complete(body: unknown, { chunks, onSent }: Response): Response {
-    const { clock } = this.#metrics
+  /** Returns the response to send. `body` is the response before it was encoded. */
+  complete(body: unknown, response: Response, temporaryBytes = 0): Response {
     this.stopWaiting()
-    this.completedMs = clock.monotonicMs()
-    this.handledMs ||= this.completedMs
-    this.sendingMs = this.completedMs
-    this.#api.countErrors(body, this.completedMs)
+    this.#api.countRequest(this.#version)
+    this.#fetchKind?.countRequest(this.#version)
+    if (body !== null) this.#countErrors(body)
+    return this.#times === null ? response : this.#timeSending(this.#times, response, temporaryBytes)
+  }
+
+  #timeSending(times: Times, response: Response, temporaryBytes: number): Response {
+    const { clock } = this.#metrics
+    times.temporaryBytes = temporaryBytes
+    times.completedMs = clock.monotonicMs()
+    times.handledMs ||= times.completedMs
+    times.sendingMs = times.completedMs
     return {
-      chunks,
+      chunks: response.chunks,
       onSending: (nowMs) => {
-        this.sendingMs = nowMs
+        times.sendingMs = nowMs
       },
       onSent: () => {
         const nowMs = clock.monotonicMs()
-        this.#api.record(this, nowMs)
-        this.#fetchKind?.record(this, nowMs)
-        onSent?.()
+        this.#api.record(times, nowMs)
+        this.#fetchKind?.record(times, nowMs)
+        response.onSent?.()
       },
     }
+  }
+
+  /** Counts each error code, including NONE, as Kafka does. Produce and Fetch are too frequent for a search of all fields. */
+  #countErrors(body: unknown): void {
+    const api = this.#api
+    if (this.#key === produce.key) {
+      const { responses } = body as ProduceResponseInput // the key determines the type
+      for (const { partitionResponses = [] } of responses)
+        for (const { errorCode } of partitionResponses) api.countError(errorCode)
+    } else if (this.#key === fetch.key) {
+      const response = body as FetchResponseInput // the key determines the type
+      api.countError(response.errorCode)
+      for (const { partitions = [] } of response.responses ?? [])
+        for (const { errorCode } of partitions) api.countError(errorCode)
+    } else countErrorFields(body, api)
+  }
+}
+
+function countErrorFields(body: unknown, api: ApiMetrics): void {
+  if (typeof body !== 'object' || body === null) return
+  const fields = body as Readonly<Record<string, unknown>> // any object can be indexed
+  for (const key in fields) {
+    const value = fields[key]
+    if (key === 'errorCode' && typeof value === 'number') api.countError(value)
+    else if (Array.isArray(value)) for (const item of value) countErrorFields(item, api)
   }
 }

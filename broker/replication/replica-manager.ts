@@ -364,9 +364,10 @@ export class ReplicaManager {
     options: { readonly acks: number; readonly origin: AppendOrigin },
   ): AppendResult {
     const result = this.#appendAsLeader(partition, records, options)
-    this.metrics.countAppend(partition.topic, result)
+    const recordCount = result.isDuplicate ? 0 : result.lastOffset - result.firstOffset + 1
+    this.metrics.topics.countAppend(partition.topic, recordCount, result.sizeBytes)
     if (!result.isDuplicate) {
-      this.recordsIn += result.lastOffset - result.firstOffset + 1
+      this.recordsIn += recordCount
       this.#purgatory.wake(partition.watchers)
       if (partition.log.isSyncDue) this.#sync(partition).catch(this.#onFatal)
     }

@@ -1,5 +1,4 @@
 import type { Clock } from '../base/clock.ts'
-import type { AppendResult } from '../log/log-types.ts'
 import type { PartitionImage } from '../metadata/topics.ts'
 import { Meter } from '../metrics/meter.ts'
 import { TopicMetrics } from '../metrics/topic-metrics.ts'
@@ -18,14 +17,6 @@ export class ReplicaMetrics {
     this.failedIsrUpdates = new Meter(clock)
   }
 
-  /** Counts a batch that the leader has appended. */
-  countAppend(topic: string, { firstOffset, lastOffset, sizeBytes, isDuplicate }: AppendResult): void {
-    this.topics.mark('TotalProduceRequests', topic)
-    if (isDuplicate) return
-    this.topics.mark('MessagesIn', topic, lastOffset - firstOffset + 1)
-    this.topics.mark('BytesIn', topic, sizeBytes)
-  }
-
   /** Counts a change of a partition that this broker leads. */
   countIsrChange(before: PartitionImage, after: PartitionImage): void {
     const growth = after.inSyncReplicas.length - before.inSyncReplicas.length
@@ -35,7 +26,10 @@ export class ReplicaMetrics {
 
   /** Counts bytes that a follower has fetched. */
   countReplication(direction: 'In' | 'Out', sizeBytes: number, isReassignment: boolean): void {
-    this.topics.mark(direction === 'In' ? 'ReplicationBytesIn' : 'ReplicationBytesOut', null, sizeBytes)
-    if (isReassignment) this.topics.mark(`ReassignmentBytes${direction}`, null, sizeBytes)
+    this.topics.meters[direction === 'In' ? 'ReplicationBytesIn' : 'ReplicationBytesOut'].mark(
+      null,
+      sizeBytes,
+    )
+    if (isReassignment) this.topics.meters[`ReassignmentBytes${direction}`].mark(null, sizeBytes)
   }
 }

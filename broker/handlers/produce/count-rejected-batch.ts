@@ -20,11 +20,11 @@ export function countRejectedBatch(
   metrics: TopicMetrics,
 ): void {
   const { errorName } = error
-  metrics.mark('TotalProduceRequests', topic)
-  if (errorName === 'MESSAGE_TOO_LARGE') metrics.mark('BytesRejected', topic, sizeBytes)
-  if (!EXPECTED.test(errorName)) metrics.mark('FailedProduceRequests', topic)
+  metrics.meters.TotalProduceRequests.mark(topic)
+  if (errorName === 'MESSAGE_TOO_LARGE') metrics.meters.BytesRejected.mark(topic, sizeBytes)
+  if (!EXPECTED.test(errorName)) metrics.meters.FailedProduceRequests.mark(topic)
   if (errorName !== 'INVALID_RECORD' && errorName !== 'CORRUPT_MESSAGE') return
   const message = recordErrorsOf(error)[0]?.batchIndexErrorMessage ?? error.message
   const cause = CAUSES.find(([pattern]) => pattern.test(message))
-  if (cause !== undefined) metrics.mark(cause[1], topic)
+  if (cause !== undefined) metrics.meters[cause[1]].mark(topic)
 }
