@@ -2,7 +2,7 @@
  * An HTTP client for schema registries and token endpoints. Unlike `fetch`, it can use the proxy, the SSH tunnel and the
  * certificates of a connection.
  */
-import http from 'node:http'
+import type http from 'node:http'
 import { Duplex } from 'node:stream'
 import tls from 'node:tls'
 import type { Clock } from '../base/clock.ts'
@@ -14,6 +14,7 @@ import {
   type TlsIdentity,
 } from '../base/network.ts'
 import { MIB, SECOND_MS } from '../base/units.ts'
+import { nodeHttp } from './node-http.ts'
 
 const CONNECT_TIMEOUT_MS = 15 * SECOND_MS
 /** Shorter than the usual limits of servers, so that the client closes an idle connection first. */
@@ -110,7 +111,7 @@ export class HttpClient {
       // Node reports an abort only after the request has a connection.
       const onAbort = () => reject(signal.reason)
       signal.addEventListener('abort', onAbort, { once: true })
-      http
+      nodeHttp
         .request(options, resolve)
         .on('error', reject)
         .on('close', () => signal.removeEventListener('abort', onAbort))
@@ -132,7 +133,7 @@ async function readText(response: AsyncIterable<Buffer>): Promise<string> {
 }
 
 /** The pool of connections to one server. */
-class EndpointAgent extends http.Agent {
+class EndpointAgent extends nodeHttp.Agent {
   readonly #connect: () => Promise<NetworkConnection>
   readonly #clock: HttpRuntime['clock']
 

@@ -4,7 +4,7 @@
  * prevents DNS rebinding, and the `Origin` header must be allowed. Errors are JSON.
  */
 import { timingSafeEqual } from 'node:crypto'
-import http from 'node:http'
+import type http from 'node:http'
 import https from 'node:https'
 import type { AddressInfo, Socket } from 'node:net'
 import type { SecureContextOptions } from 'node:tls'
@@ -14,6 +14,7 @@ import { HttpError } from './http-error.ts'
 import { jsonReply, sendReply } from './http-reply.ts'
 import { HttpRequest } from './http-request.ts'
 import { type HttpRoute, matchRoute } from './http-routes.ts'
+import { nodeHttp } from './node-http.ts'
 
 const LOOPBACK_HOST = '127.0.0.1'
 const LOOPBACK_NAMES: ReadonlySet<string> = new Set([LOOPBACK_HOST, 'localhost'])
@@ -60,7 +61,7 @@ export interface HttpServer {
 export async function openHttpServer(options: HttpServerOptions): Promise<HttpServer> {
   const { logger, upgrade } = options
   const server =
-    options.certificates === undefined ? http.createServer() : createHttpsServer(options.certificates)
+    options.certificates === undefined ? nodeHttp.createServer() : createHttpsServer(options.certificates)
   server.on('request', (message, response) => void respond(message, response, options))
   server.maxConnections = options.maxConnections ?? DEFAULT_MAX_CONNECTIONS
   const sockets = new Set<Socket>()
@@ -80,7 +81,7 @@ export async function openHttpServer(options: HttpServerOptions): Promise<HttpSe
       } catch (error) {
         const { status, message: reason } = errorForClient(error, logger)
         logger.warn('connection upgrade rejected', { status, reason })
-        const statusLine = `HTTP/1.1 ${status} ${http.STATUS_CODES[status]}`
+        const statusLine = `HTTP/1.1 ${status} ${nodeHttp.STATUS_CODES[status]}`
         socket.end(`${statusLine}\r\nConnection: close\r\n\r\n`, () => socket.destroy())
       }
     })

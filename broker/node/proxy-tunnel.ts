@@ -1,8 +1,9 @@
 /** Opens connections through a SOCKS5 proxy, an SSH server, or an HTTP proxy with the method CONNECT. */
-import http from 'node:http'
+
 import type net from 'node:net'
 import { type Duplex } from 'node:stream'
 import { NetworkError, type ProxyServer } from '../base/network.ts'
+import { nodeHttp } from '../http/node-http.ts'
 import { throughSsh } from './ssh-tunnel.ts'
 
 interface Target {
@@ -49,7 +50,7 @@ async function throughSocks({ host, port, login }: ProxyServer, target: Target):
 function throughHttp({ host, port, login }: ProxyServer, target: Target): Promise<net.Socket> {
   const credentials = login === null ? '' : `${login.username}:${login.password}`
   return new Promise((resolve, reject) => {
-    const request = http.request({
+    const request = nodeHttp.request({
       host,
       port,
       method: 'CONNECT',
