@@ -5,6 +5,7 @@ import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import type { CrosshairStore } from '../../ui/charts/crosshair.tsx'
 import { nearestIndex } from '../../ui/charts/time-series.ts'
+import { Skeleton } from '../../ui/skeleton.tsx'
 import { type Board, percentOf } from './board.ts'
 import { ChartMenu } from './chart-menu.tsx'
 import { ChartPlot } from './chart-plot.tsx'
@@ -22,7 +23,7 @@ const COMBINED = { sum: 'total', max: 'highest', min: 'lowest' } as const
 
 /** One chart: its name, current value and meaning at the left, and its lines at the right. */
 export function ChartRow({ chart, board, crosshair }: ChartRowProps) {
-  const { data, error } = useChartData(chart, board)
+  const { data, error, isPlaceholderData } = useChartData(chart, board)
   const plot = useRef<HTMLDivElement>(null)
   const {
     definition,
@@ -32,24 +33,32 @@ export function ChartRow({ chart, board, crosshair }: ChartRowProps) {
     ({ metric, item, isEnabled }) =>
       isEnabled && metric === first?.metric && (item === '' || item === chart.item),
   )
-  const current = data?.current ?? null
+  const current = data?.current[0] ?? null
+  const second = chart.queries.length === 2 ? (data?.current[1] ?? null) : null
+  const isLoading = data === undefined && error === null
   const [number, unit] = current === null ? ['–', ''] : valueParts(current, definition.unit)
   const hasLines = data !== undefined && data.series.length > 0
   const note =
     first?.label ??
     (first?.by !== 'none' && hasLines && data.series.length > 1 ? COMBINED[definition.combine] : '')
   return (
-    <section className="metric-row" aria-label={titleOf(chart)}>
+    <section className="metric-row" aria-label={titleOf(chart)} aria-busy={isLoading || isPlaceholderData}>
       <div className="metric-about">
         <ChartMenu {...{ chart, board, rule, plot }} data={hasLines ? data : undefined} />
         <div className="metric-now">
-          <b>{number}</b> {current !== null && [unit, note].filter(Boolean).join(', ')}
+          <b>{isLoading ? <Skeleton width={48} height={16} /> : number}</b>{' '}
+          {current !== null && [unit, note].filter(Boolean).join(first?.label === undefined ? ', ' : ' ')}
+          {second !== null && (
+            <span className="truncate">
+              · {formatValue(second, definition.unit)} {chart.queries[1]?.label}
+            </span>
+          )}
           {current !== null && rule !== undefined && rule.state !== 'noData' && (
             <StateDot
               isLabelHidden
               {...(rule.state === 'ok'
                 ? { tone: 'good', label: 'Within the threshold' }
-                : { tone: 'bad', label: 'Beyond the threshold' })}
+                : { tone: rule.state === 'pending' ? 'notice' : 'bad', label: 'Beyond the threshold' })}
             />
           )}
         </div>
@@ -63,6 +72,7 @@ export function ChartRow({ chart, board, crosshair }: ChartRowProps) {
           </>
         ) : (
           <div className="metric-empty">
+            {isLoading && <Skeleton width="100%" height={2} />}
             {error !== null && `The samples cannot be read. ${errorMessage(error)}`}
             {error === null && data !== undefined && <NoSamples chart={chart} board={board} />}
           </div>

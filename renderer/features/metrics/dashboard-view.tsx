@@ -8,6 +8,7 @@ import { SelectField } from '../../ui/select-field.tsx'
 import { type Board, nodeLabel } from './board.ts'
 import { ChartStack } from './chart-stack.tsx'
 import { type Dashboard, pinnedChart, withItem } from './dashboards.ts'
+import { LoadingLines } from './loading-lines.tsx'
 import { useNames } from './queries.ts'
 
 const Selection = z.object({ item: z.string(), nodes: z.array(z.string()) })
@@ -51,13 +52,14 @@ export function DashboardView({
 
 export function PinnedView({ board }: { readonly board: Board }) {
   const charts = board.status?.pins.flatMap((pin) => pinnedChart(pin) ?? [])
-  if (charts?.length === 0)
+  if (charts === undefined) return <LoadingLines />
+  if (charts.length === 0)
     return (
       <EmptyState title="No pinned charts">
         Select the name of any chart, and then Pin. You can also pin any number in All MBeans.
       </EmptyState>
     )
-  return <ChartStack name="pinned" charts={charts ?? []} board={board} />
+  return <ChartStack name="pinned" charts={charts} board={board} />
 }
 
 function ItemFilter({

@@ -13,6 +13,7 @@ import { SelectField } from '../../ui/select-field.tsx'
 import { type Board, nodeLabel } from './board.ts'
 import { ChartStack } from './chart-stack.tsx'
 import { pinnedChart } from './dashboards.ts'
+import { LoadingLines } from './loading-lines.tsx'
 import { MBeanTree } from './mbean-tree.tsx'
 import { useMetricsQuery } from './queries.ts'
 
@@ -28,7 +29,7 @@ const VALUES_INTERVAL_MS = 5_000
 /** All MBeans of a node, with their current values. */
 export function MBeansView({ board }: { readonly board: Board }) {
   const nodes = board.status?.endpoints.map(({ node }) => node)
-  if (nodes === undefined) return null
+  if (nodes === undefined) return <LoadingLines />
   if (nodes.length > 0) return <Browser nodes={nodes} board={board} />
   return (
     <EmptyState
@@ -83,6 +84,7 @@ function Browser({ nodes, board }: { readonly nodes: readonly string[]; readonly
           </span>
         )}
       </div>
+      {error === null && data === undefined && <LoadingLines />}
       {error !== null && (
         <ErrorState
           title="The MBeans cannot be read"

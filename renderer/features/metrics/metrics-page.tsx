@@ -15,6 +15,7 @@ import { DashboardView, PinnedView } from './dashboard-view.tsx'
 import { DASHBOARDS } from './dashboards.ts'
 import { EndpointsDialog } from './endpoints-dialog.tsx'
 import { HealthSummary } from './health-summary.tsx'
+import { LoadingLines } from './loading-lines.tsx'
 import { MBeansView } from './mbeans-view.tsx'
 import { PageActions } from './page-actions.tsx'
 import { useAction, useAlerts, useMetricsQuery, useStatus } from './queries.ts'
@@ -109,7 +110,8 @@ export function MetricsPage() {
       <TabPanel id={TABS_ID} value={view}>
         {dashboard !== undefined && <DashboardView key={view} dashboard={dashboard} board={board} />}
         {view === 'pinned' && <PinnedView board={board} />}
-        {view === 'alerts' && alerts !== undefined && <AlertsView listing={alerts} board={board} />}
+        {view === 'alerts' &&
+          (alerts === undefined ? <LoadingLines /> : <AlertsView listing={alerts} board={board} />)}
         {view === 'mbeans' && <MBeansView board={board} />}
       </TabPanel>
       {status?.sampledAtMs && (

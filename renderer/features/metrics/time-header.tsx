@@ -1,12 +1,15 @@
-import type { KeyboardEvent } from 'react'
+import { useElementSize } from '@mantine/hooks'
+import { type KeyboardEvent, memo } from 'react'
 import { METRICS_INTERVAL_MS, type MetricEvent } from '#contract/metrics'
 import { useStore } from '../../lib/create-store.ts'
 import { timeTicks } from '../../ui/charts/axis.ts'
 import type { CrosshairStore } from '../../ui/charts/crosshair.tsx'
 import { type Board, formatMoment, percentOf } from './board.ts'
 
-/** The space for the text of an event, in percent of the axis. Closer events share one text. */
-const LABEL_PERCENT = 18
+/** The width of the text of an event is estimated from its length. Events whose texts would overlap share one text. */
+const CHAR_PX = 6
+const LABEL_MARGIN_PX = 28
+const MAX_LABEL_PX = 180
 
 /** The events and the time axis. The axis moves the crosshair with the keyboard. */
 export function TimeHeader({
@@ -48,19 +51,7 @@ export function TimeHeader({
   return (
     <div className="metric-header">
       <span>{events.length === 0 ? 'No events' : 'Events'}</span>
-      <div className="metric-events">
-        {groupEvents(board).map(({ main, all }) => (
-          <span
-            key={main.timeMs}
-            data-tone={main.tone}
-            style={{ right: `${100 - percentOf(main.timeMs, range)}%`, maxWidth: `${LABEL_PERCENT}%` }}
-            title={all.map(({ timeMs, text }) => `${formatMoment(timeMs, timeZone)} ${text}`).join('\n')}
-          >
-            <span className="truncate">{main.text}</span>
-            {all.length > 1 && ` +${all.length - 1}`}
-          </span>
-        ))}
-      </div>
+      <EventLabels board={board} />
       <span>Now</span>
       <div
         className="metric-axis"
@@ -90,16 +81,45 @@ export function TimeHeader({
   )
 }
 
+const EventLabels = memo(function EventLabels({ board }: { readonly board: Board }) {
+  const { ref, width } = useElementSize<HTMLDivElement>()
+  return (
+    <div className="metric-events" ref={ref}>
+      {groupEvents(board, width).map(({ main, all, leftPx, rightPx }) => (
+        <span
+          key={main.timeMs}
+          data-tone={main.tone}
+          style={{ right: width - rightPx, maxWidth: rightPx - leftPx }}
+          title={all
+            .toSorted((a, b) => a.timeMs - b.timeMs)
+            .map(({ timeMs, text }) => `${formatMoment(timeMs, board.timeZone)} ${text}`)
+            .join('\n')}
+        >
+          <span className="truncate">{main.text}</span>
+          {all.length > 1 && ` +${all.length - 1}`}
+        </span>
+      ))}
+    </div>
+  )
+})
+
+interface EventGroup {
+  readonly main: MetricEvent
+  readonly all: MetricEvent[]
+  readonly leftPx: number
+  readonly rightPx: number
+}
+
 /** Failures get a text first, then recoveries, then other events. */
-function groupEvents({ events, range }: Board) {
-  const groups: { readonly main: MetricEvent; readonly all: MetricEvent[] }[] = []
+function groupEvents({ events, range }: Board, widthPx: number): readonly EventGroup[] {
+  const groups: EventGroup[] = []
   for (const event of ['bad', 'good', 'neutral'].flatMap((wanted) =>
     events.filter(({ tone }) => tone === wanted),
   )) {
-    const near = groups.find(
-      ({ main }) => Math.abs(percentOf(main.timeMs, range) - percentOf(event.timeMs, range)) <= LABEL_PERCENT,
-    )
-    if (near === undefined) groups.push({ main: event, all: [event] })
+    const rightPx = (percentOf(event.timeMs, range) * widthPx) / 100
+    const leftPx = rightPx - Math.min(MAX_LABEL_PX, event.text.length * CHAR_PX + LABEL_MARGIN_PX)
+    const near = groups.find((group) => leftPx < group.rightPx && group.leftPx < rightPx)
+    if (near === undefined) groups.push({ main: event, all: [event], leftPx, rightPx })
     else near.all.push(event)
   }
   return groups

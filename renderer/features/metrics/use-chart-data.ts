@@ -12,8 +12,8 @@ export interface ChartLine extends Series {
 
 export interface ChartData extends TimeSeries {
   readonly series: readonly ChartLine[]
-  /** The current value of the first query. */
-  readonly current: number | null
+  /** The current value of each query. */
+  readonly current: readonly (number | null)[]
   readonly hiddenCount: number
 }
 
@@ -59,7 +59,7 @@ export function useChartData(chart: Chart, { range, refreshedAtMs, compareMs }: 
           ...linesOf(results),
           ...linesOf(earlier).map((line) => ({ ...line, name: `${line.name}, compared`, isDashed: true })),
         ],
-        current: results[0]?.current ?? null,
+        current: results.map(({ current }) => current),
         hiddenCount: results.reduce((sum, { lines, lineCount }) => sum + lineCount - lines.length, 0),
       }
     },
