@@ -1,23 +1,36 @@
 /** Measures SQL over topics. The broker has its own process, so the CPU time and the memory are those of the app. */
+import { execFile, spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
+import { promisify } from 'node:util'
 import { DuckDBInstance } from '@duckdb/node-api'
+import { z } from 'zod'
 import { startCluster } from '#broker'
 import { assert } from '#broker/base/assert'
-import { openSqlFixture, type SqlFixture } from '../electron/testing/sql-fixture.ts'
+import { CALL, openSqlFixture, type SqlFixture } from '../electron/testing/sql-fixture.ts'
 import type { Metric } from './metric.ts'
 
 const WIDE_RECORDS = 100_000
 const SMALL_RECORDS = 5_000_000
 const BATCH_RECORDS = 5_000
 const GROUPS = 1_000
+/** The short measurements report the median of this number of runs. */
+const ROUNDS = 5
+const PYTHON_TIMEOUT_MS = 120_000
+
+const Times = z.object({ ms: z.number(), cpuMs: z.number() })
+type Times = z.infer<typeof Times>
 
 export async function run(): Promise<readonly Metric[]> {
   const cluster = await startCluster({ brokers: 1, isolation: 'process' })
   const app = await openSqlFixture(cluster)
   try {
     await app.run('SELECT 1') // starts the thread
-    return [...(await groupBy(app)), ...(await load(app)), await cancel(app)]
+    return [
+      ...(await groupBy(app, cluster.bootstrap)),
+      ...(await load(app, cluster.bootstrap)),
+      await cancel(app),
+    ]
   } finally {
     await app.close()
     await cluster.stop()
@@ -30,6 +43,35 @@ async function measure(task: () => Promise<unknown>) {
   await task()
   const { user, system } = process.cpuUsage(cpu)
   return { ms: performance.now() - startMs, cpuMs: (user + system) / 1_000 }
+}
+
+async function medianOf(task: () => Promise<Times>, rounds = ROUNDS): Promise<Times> {
+  const runs: Times[] = []
+  while (runs.length < rounds) runs.push(await task())
+  const median = (name: keyof Times) =>
+    runs.map((times) => times[name]).sort((a, b) => a - b)[rounds >> 1] ?? 0
+  return { ms: median('ms'), cpuMs: median('cpuMs') }
+}
+
+/** `args` are the arguments of `sql-python.py`. */
+async function compareWithPython(
+  name: string,
+  loupe: Times,
+  { args, rounds }: { args: string[]; rounds: number },
+): Promise<Metric[]> {
+  if (spawnSync('python3', ['-c', 'import confluent_kafka, duckdb, pyarrow']).status !== 0) {
+    process.stdout.write(`  SKIPPED: ${name} with Python needs confluent-kafka, pyarrow and duckdb\n`)
+    return []
+  }
+  const python = await medianOf(async () => {
+    const script = path.join(import.meta.dirname, 'sql-python.py')
+    const { stdout } = await promisify(execFile)('python3', [script, ...args], { timeout: PYTHON_TIMEOUT_MS })
+    return Times.extend({ rowCount: z.literal(GROUPS) }).parse(JSON.parse(stdout))
+  }, rounds)
+  return [
+    { metric: `${name}, speed relative to Python`, unit: '×', value: python.ms / loupe.ms },
+    { metric: `${name}, speed relative to Python by CPU time`, unit: '×', value: python.cpuMs / loupe.cpuMs },
+  ]
 }
 
 function order(id: number): string {
@@ -49,7 +91,7 @@ function order(id: number): string {
   return `${head.slice(0, -2).padEnd(1_022, 'x')}"}`
 }
 
-async function load(app: SqlFixture): Promise<Metric[]> {
+async function load(app: SqlFixture, bootstrap: string): Promise<Metric[]> {
   const file = path.join(app.dataDirectory, 'orders.ndjson')
   await app.createTopic('orders', 4)
   for (let at = 0; at < WIDE_RECORDS; at += BATCH_RECORDS) {
@@ -57,14 +99,20 @@ async function load(app: SqlFixture): Promise<Metric[]> {
     fs.appendFileSync(file, `${values.join('\n')}\n`)
     await app.produce('orders', values)
   }
-  const instance = await DuckDBInstance.create()
-  const connection = await instance.connect()
-  const direct = await measure(() => connection.run(`CREATE TABLE orders AS FROM read_json('${file}')`))
-  connection.closeSync()
-  instance.closeSync()
+  const direct = await medianOf(async () => {
+    const instance = await DuckDBInstance.create()
+    const connection = await instance.connect()
+    const times = await measure(() => connection.run(`CREATE TABLE orders AS FROM read_json('${file}')`))
+    connection.closeSync()
+    instance.closeSync()
+    return times
+  })
   const query = 'SELECT customer, sum(id) FROM orders GROUP BY 1'
-  const loaded = await measure(() => app.run(query))
-  const cached = await measure(() => app.run(query, { scope: 'snapshot' }))
+  const loaded = await medianOf(async () => {
+    await app.services.sql.deleteSnapshots({}, CALL)
+    return measure(() => app.run(query))
+  })
+  const cached = await medianOf(() => measure(() => app.run(query, { scope: 'snapshot' })))
   return [
     { metric: 'load of 1 KiB JSON', unit: 'records/s', value: (WIDE_RECORDS * 1_000) / loaded.ms },
     {
@@ -74,29 +122,39 @@ async function load(app: SqlFixture): Promise<Metric[]> {
       budget: 0.5,
     },
     { metric: 'load, the same by CPU time', unit: '×', value: direct.cpuMs / loaded.cpuMs },
+    ...(await compareWithPython('load', loaded, {
+      args: [bootstrap, 'orders', String(WIDE_RECORDS), query],
+      rounds: ROUNDS,
+    })),
     { metric: 'query on a snapshot', unit: 'ms', value: cached.ms, budget: 200 },
     { metric: 'query on a snapshot, CPU time', unit: 'ms', value: cached.cpuMs },
   ]
 }
 
-async function groupBy(app: SqlFixture): Promise<Metric[]> {
+async function groupBy(app: SqlFixture, bootstrap: string): Promise<Metric[]> {
   await app.createTopic('clicks', 4)
   const batch = Array.from({ length: BATCH_RECORDS }, (_, index) => ({
     value: Buffer.from(`{"page":"p-${index % GROUPS}","ms":${index}}`),
   }))
   for (let at = 0; at < SMALL_RECORDS; at += BATCH_RECORDS) await app.produce('clicks', batch)
+  const text = 'SELECT page, count(*), avg(ms) FROM clicks GROUP BY 1'
   const query = async (scope: 'all' | 'snapshot') => {
-    const { rows } = await app.run('SELECT page, count(*), avg(ms) FROM clicks GROUP BY 1', { scope })
+    const { rows } = await app.run(text, { scope })
     assert(
       rows.reduce((sum, row) => sum + Number(row[1]), 0) === SMALL_RECORDS,
       'the query counts all records',
     )
   }
   const first = await measure(() => query('all'))
-  const cached = await measure(() => query('snapshot'))
+  const cached = await medianOf(() => measure(() => query('snapshot')))
   return [
     { metric: 'GROUP BY over 5,000,000 records', unit: 'ms', value: first.ms },
     { metric: 'GROUP BY, CPU time', unit: 'ms', value: first.cpuMs },
+    ...(await compareWithPython('GROUP BY', first, {
+      args: [bootstrap, 'clicks', String(SMALL_RECORDS), text],
+      rounds: 1,
+    })),
+    { metric: 'GROUP BY on the snapshot', unit: 'ms', value: cached.ms },
     { metric: 'GROUP BY on the snapshot, CPU time', unit: 'ms', value: cached.cpuMs },
     {
       metric: 'peak memory of the process',
