@@ -1,4 +1,4 @@
-/** Measures the CPU time of one broker without security, with SASL and ACLs, and also with TLS. Checks a quota. */
+/** Measures the CPU time of one broker without security, with SASL and ACLs, and also with TLS. */
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import os from 'node:os'
@@ -10,10 +10,6 @@ import type { Metric } from './metric.ts'
 
 const RECORD_BYTES = 1_000
 const LOAD_MB = 100
-const QUOTA_BYTES_PER_SECOND = 1_000_000
-/** A client may first send the quota of a whole window. The measurement starts after this burst. */
-const QUOTA_WARM_UP_MS = 22_000
-const QUOTA_MEASURED_MS = 66_000
 const USER = { user: 'bench', password: 'bench-secret', mechanism: 'SCRAM-SHA-512' } as const
 
 /** Returns null if kcat is not installed. */
@@ -35,7 +31,6 @@ export async function run(): Promise<readonly Metric[] | null> {
     }
     for (const [name, { cpuMs }] of Object.entries(runs))
       metrics.push({ metric: `${name}, ${security}, broker`, unit: 'CPU-ms/MB', value: cpuMs / LOAD_MB })
-    if (security === 'sasl_ssl') metrics.push(await measureQuota(client))
     await client.close()
     await cluster.stop()
   }
@@ -72,27 +67,4 @@ async function prepare({ bootstrap, client: admin }: RunningCluster, protocol: s
     [0, 1, 2].map((index) => ({ name: `load-${index}`, partitionCount: 1, replicationFactor: 1 })),
   )
   return { client, settings }
-}
-
-async function measureQuota(client: KafkaClient): Promise<Metric> {
-  await client.admin.alterQuota({
-    entity: [{ entityType: 'user', entityName: null }],
-    key: 'producer_byte_rate',
-    value: QUOTA_BYTES_PER_SECOND,
-  })
-  const producer = client.producer()
-  const value = Buffer.alloc(100_000)
-  const bytesPerSecond = async (durationMs: number) => {
-    const startMs = performance.now()
-    let bytes = 0
-    for (; performance.now() - startMs < durationMs; bytes += value.length)
-      await producer.send({ topic: 'load-0', key: null, value })
-    return (bytes * 1_000) / (performance.now() - startMs)
-  }
-  await bytesPerSecond(QUOTA_WARM_UP_MS)
-  return {
-    metric: 'rate of a throttled producer, relative to its quota',
-    unit: '×',
-    value: (await bytesPerSecond(QUOTA_MEASURED_MS)) / QUOTA_BYTES_PER_SECOND,
-  }
 }

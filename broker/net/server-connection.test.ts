@@ -222,3 +222,14 @@ describe('ServerConnection', () => {
     await fail('x'.repeat(40_000))
   })
 })
+
+it('continues after throttling, also if the timer fires early', () => {
+  const { connection, clock, request, started } = openConnection()
+  const after = clock.after.bind(clock)
+  clock.after = (delayMs, task) => after(delayMs - 1, task)
+  connection.mute(100)
+  request('a')
+  expect(started()).toEqual([])
+  clock.advance(100)
+  expect(started()).toEqual(['a'])
+})

@@ -98,7 +98,8 @@ export class ServerConnection {
   #isClosed = false
   /** True when the connection is closing: it starts no further requests. */
   #isEnding = false
-  #mutedUntilMs = 0
+  /** Set while the client is throttled. Only the timer ends this state, because it can fire before the clock shows its time. */
+  #cancelMute: (() => void) | null = null
   readonly #overflow: Frame[] = []
 
   constructor(options: {
@@ -137,6 +138,7 @@ export class ServerConnection {
       onDrain: () => this.#advance(),
       onClose: () => {
         this.#isClosed = true
+        this.#cancelMute?.()
         this.#assembler.end()
         for (const { release } of [...this.#waiting.drain(), ...this.#overflow]) release?.()
         this.#overflow.length = 0
@@ -167,8 +169,12 @@ export class ServerConnection {
 
   /** Stops reading for `durationMs`, to throttle a client over its quota (KIP-219). */
   mute(durationMs: number): void {
-    this.#mutedUntilMs = this.#clock.monotonicMs() + durationMs
-    this.#clock.after(durationMs, () => this.#advance())
+    if (this.#isClosed) return
+    this.#cancelMute?.()
+    this.#cancelMute = this.#clock.after(durationMs, () => {
+      this.#cancelMute = null
+      this.#advance()
+    })
   }
 
   /** Accepts requests up to the maximum size. Call this when the client is authenticated. */
@@ -245,7 +251,7 @@ export class ServerConnection {
   #canStartNext(): boolean {
     const frame = this.#waiting.peek()
     if (frame === undefined) return false
-    if (this.#clock.monotonicMs() < this.#mutedUntilMs) return false
+    if (this.#cancelMute !== null) return false
     if (this.#connection.queuedBytes > MAX_UNSENT_BYTES) return false
     if (this.#inFlight.length === 0) return true
     if (this.#inFlight.length >= MAX_IN_FLIGHT_REQUESTS) return false

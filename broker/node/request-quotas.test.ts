@@ -3,6 +3,7 @@ import { ClusterFixture } from '../testing/cluster-fixture.ts'
 import { PATIENCE_MS } from '../testing/time-limits.ts'
 import { alterClientQuotas } from '../wire/generated/alter-client-quotas.ts'
 import { createTopics } from '../wire/generated/create-topics.ts'
+import { deleteTopics } from '../wire/generated/delete-topics.ts'
 import { describeClientQuotas } from '../wire/generated/describe-client-quotas.ts'
 import { fetch } from '../wire/generated/fetch.ts'
 import { listGroups } from '../wire/generated/list-groups.ts'
@@ -17,6 +18,7 @@ const records = encodeBatch({ records: [{ key: null, value, timestampMs: Date.no
 const QUOTAS = {
   'slow-producer': { producer_byte_rate: 1_180 },
   'slow-consumer': { consumer_byte_rate: 1_180 },
+  cleaner: { controller_mutation_rate: 0.05 },
   creator: { controller_mutation_rate: 0.2 },
 }
 
@@ -70,6 +72,13 @@ describe('client quotas', () => {
     expect(slow.responses[0]?.partitions[0]?.records?.length).toBeGreaterThan(12_000)
     expect(slow.throttleTimeMs).toBeGreaterThan(100)
     expect((await cluster.call(fetch, request, { version: 12, clientId: 'fast' })).throttleTimeMs).toBe(0)
+  })
+
+  it('counts the partitions of a deleted topic', async () => {
+    await cluster.topic('old')
+    const request = { topicNames: ['old'], timeoutMs: PATIENCE_MS }
+    const { throttleTimeMs } = await cluster.call(deleteTopics, request, { version: 5, clientId: 'cleaner' })
+    expect(throttleTimeMs).toBeGreaterThan(0)
   })
 
   it('rejects further topics of a client that has created too many partitions', async () => {

@@ -77,6 +77,8 @@ export class RequestQuotas {
     ) {
       throw new KafkaError('THROTTLING_QUOTA_EXCEEDED', 'The quota controller_mutation_rate is exceeded')
     }
+    // After the request, the image no longer shows how many partitions it has deleted or added.
+    const partitionCount = strictVersion === undefined ? 0 : partitionCountOf(measured, this.#image)
     const startedMs = this.#clock.monotonicMs()
     let busyMs = 0
     return {
@@ -86,9 +88,7 @@ export class RequestQuotas {
           record('request_percentage', busyMs / PERCENT_MS),
           key === produce.key ? record('producer_byte_rate', measured.sizeBytes) : 0,
           key === fetch.key || key === shareFetch.key ? record('consumer_byte_rate', responseBytes) : 0,
-          strictVersion === undefined
-            ? 0
-            : record('controller_mutation_rate', partitionCountOf(measured, this.#image)),
+          strictVersion === undefined ? 0 : record('controller_mutation_rate', partitionCount),
         ),
     }
   }

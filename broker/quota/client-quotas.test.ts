@@ -83,7 +83,9 @@ describe('ClientQuotas', () => {
     const results = Array.from({ length: 12 }, () => quotas.mayConnect('10.0.0.1'))
     expect(results.filter(Boolean)).toHaveLength(10)
     expect(quotas.mayConnect('10.0.0.2')).toBe(true)
-    clock.nowMs = 20_000
+    clock.nowMs = 5_000
+    for (let retry = 0; retry < 20; retry += 1) expect(quotas.mayConnect('10.0.0.1')).toBe(false)
+    clock.nowMs = 12_000
     expect(quotas.mayConnect('10.0.0.1')).toBe(true)
   })
 })

@@ -96,7 +96,10 @@ export class ClientQuotas {
     const perSecond =
       this.#limits.get(ipKey(address))?.get('connection_creation_rate') ??
       this.#limits.get(ipKey(DEFAULT))?.get('connection_creation_rate')
-    return perSecond === undefined || this.#measure(`connection ${address}`, perSecond, 1) === 0
+    if (perSecond === undefined || this.#measure(`connection ${address}`, perSecond, 1) === 0) return true
+    // A rejected connection does not count. Otherwise, a client that retries would never connect again.
+    this.#measure(`connection ${address}`, perSecond, -1)
+    return false
   }
 
   /**

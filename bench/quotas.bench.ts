@@ -1,0 +1,105 @@
+/** Measures the rates of clients that try to exceed their quotas. Each rate should be within 10 % of its quota. */
+import { setTimeout as sleep } from 'node:timers/promises'
+import { KafkaClient, startCluster, systemRuntime } from '#broker'
+import { ClientConnection } from '#broker/net/client-connection'
+import { parseAddress } from '#broker/net/parse-address'
+import { apiVersions } from '#broker/wire/generated/api-versions'
+import { fetch } from '#broker/wire/generated/fetch'
+import type { Metric } from './metric.ts'
+
+/** A client may use the quota of a whole window at once, so the measurement covers whole windows and starts between two bursts. */
+const WINDOW_MS = 11_000
+const WARM_UP_MS = 1.5 * WINDOW_MS
+const MEASURED_MS = 12 * WINDOW_MS
+const RETRY_DELAY_MS = 50
+const VALUE = Buffer.alloc(100_000)
+const TOPIC = { name: 'load', partitionCount: 1, replicationFactor: 1 }
+
+interface Load {
+  readonly key: string
+  readonly perSecond: number
+  /** Returns how much of the quota the step has used. */
+  readonly step: (client: KafkaClient, bootstrap: string) => Promise<number>
+}
+
+const LOADS: readonly Load[] = [
+  { key: 'producer_byte_rate', perSecond: 1_000_000, step: produce },
+  { key: 'consumer_byte_rate', perSecond: 1_000_000, step: consume },
+  { key: 'controller_mutation_rate', perSecond: 4, step: createAndDelete },
+  { key: 'connection_creation_rate', perSecond: 5, step: (_, bootstrap) => connect(bootstrap) },
+]
+
+export function run(): Promise<readonly Metric[]> {
+  return Promise.all(LOADS.map(measure))
+}
+
+async function measure({ key, perSecond, step }: Load): Promise<Metric> {
+  const cluster = await startCluster({ brokers: 1, combined: true })
+  const client = new KafkaClient({
+    bootstrapServers: [cluster.bootstrap],
+    clientId: 'bench',
+    runtime: systemRuntime,
+  })
+  const rateDuring = async (durationMs: number) => {
+    const startMs = performance.now()
+    let used = 0
+    while (performance.now() - startMs < durationMs) {
+      const amount = await step(client, cluster.bootstrap)
+      if (amount === 0) await sleep(RETRY_DELAY_MS)
+      used += amount
+    }
+    return (used * 1_000) / (performance.now() - startMs)
+  }
+  try {
+    await client.admin.createTopics([TOPIC])
+    await produce(client)
+    const entityType = key === 'connection_creation_rate' ? 'ip' : 'user'
+    await client.admin.alterQuota({ entity: [{ entityType, entityName: null }], key, value: perSecond })
+    await rateDuring(WARM_UP_MS)
+    return {
+      metric: `rate relative to ${key}`,
+      unit: '×',
+      value: (await rateDuring(MEASURED_MS)) / perSecond,
+    }
+  } finally {
+    await client.close()
+    await cluster.stop()
+  }
+}
+
+async function produce(client: KafkaClient): Promise<number> {
+  const producer = client.producer()
+  await producer.send({ topic: TOPIC.name, key: null, value: VALUE })
+  await producer.close()
+  return VALUE.length
+}
+
+async function consume(client: KafkaClient): Promise<number> {
+  const topicId = (await client.metadata({ topics: [TOPIC.name] })).topics.get(TOPIC.name)?.topicId ?? ''
+  const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: VALUE.length }]
+  const { responses } = await client.send(
+    fetch,
+    { maxWaitMs: 0, minBytes: 0, sessionEpoch: -1, topics: [{ topicId, partitions }] },
+    { broker: 'any' },
+  )
+  return responses[0]?.partitions[0]?.records?.length ?? 0
+}
+
+async function createAndDelete({ admin }: KafkaClient): Promise<number> {
+  const created = await admin.createTopics([{ ...TOPIC, name: 'temporary' }])
+  const deleted = await admin.deleteTopics(['temporary'])
+  return [...created, ...deleted].filter(({ error }) => error === null).length
+}
+
+async function connect(bootstrap: string): Promise<number> {
+  const options = { ...parseAddress(bootstrap), clientId: 'bench', connectTimeoutMs: WINDOW_MS }
+  const connection = await ClientConnection.open(systemRuntime, options)
+  const sent = connection.send(apiVersions, {}, { version: 0, timeoutMs: WINDOW_MS })
+  // Above the quota, the broker closes the connection.
+  return sent
+    .then(
+      () => 1,
+      () => 0,
+    )
+    .finally(() => connection.close())
+}
