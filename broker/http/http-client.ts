@@ -213,6 +213,7 @@ class ConnectionStream extends Duplex {
 
   override _destroy(error: Error | null, done: (error: Error | null) => void): void {
     void this.#opened.then((connection) => connection?.destroy())
+    this.cancelIdleTimer()
     done(error)
   }
 

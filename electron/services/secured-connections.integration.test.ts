@@ -30,6 +30,7 @@ import { connectionsIn } from '../testing/connections-fixture.ts'
 import { NO_SSH_SERVER, useSshServer } from '../testing/ssh-server.ts'
 import { kafkaCommand } from './cluster-access.ts'
 import { registryAddressOf } from './connections/client-access.ts'
+import { detectProtocol } from './connections/detect-protocol.ts'
 import { createRecordsService } from './messages/records-service.ts'
 import { RegistryClient, type RegistryRequest } from './registry-client.ts'
 
@@ -163,9 +164,13 @@ describe('a connection to a secured cluster', () => {
 })
 
 describe('the connection test', () => {
-  const stepsOf = async (security: ConnectionSecurity, password: string) => {
+  const stepsOf = async (
+    security: ConnectionSecurity,
+    password: string,
+    bootstrapServers = cluster.bootstrap,
+  ) => {
     const steps: Pick<TestStep, 'step' | 'outcome' | 'detail'>[] = []
-    const settings = { bootstrapServers: cluster.bootstrap, schemaRegistry: cluster.schemaRegistry ?? null }
+    const settings = { bootstrapServers, schemaRegistry: cluster.schemaRegistry ?? null }
     const test = connections.service.test(
       {
         ...settings,
@@ -194,6 +199,19 @@ describe('the connection test', () => {
     ])
     expect(steps[2]?.detail).toMatch(/^Signed by .+, valid for \d+ days$/)
     expect(steps[8]?.detail).toMatch(/^At most \d+ ms apart$/)
+  })
+
+  it('names the security protocol of the port', async () => {
+    const failureOf = async (server?: string) =>
+      (await stepsOf({ ...scram(), protocol: 'SASL_PLAINTEXT' }, 'unused', server)).find(
+        ({ outcome }) => outcome === 'failed',
+      )?.detail
+    expect(await failureOf()).toContain('uses TLS. Set “Security” to SASL_SSL')
+    expect(await failureOf(cluster.listeners['OPEN'])).toContain('Set “Security” to PLAINTEXT')
+    const onlyTls = { sasl: null, tls: { trusted: client.authority } }
+    expect(
+      await detectProtocol({ ...context(), runtime: systemRuntime }, cluster.bootstrap, onlyTls),
+    ).toContain('requires a login with PLAIN or')
   })
 
   it('ends after the failed authentication, and still tests the registry', async () => {

@@ -48,7 +48,7 @@ const ADVICE: Readonly<Record<TestStep['step'], string>> = {
   tls: '',
   sasl: '',
   apiVersions:
-    'The port is open, but the broker does not respond. It may be overloaded, or require TLS or SASL.',
+    'The broker may be overloaded or require a client certificate, or the port belongs to another program.',
   metadata: 'The broker responds, but does not return the metadata of its cluster.',
   advertised: 'This machine cannot reach the advertised address. Check advertised.listeners of the broker.',
   permissions: '',

@@ -443,14 +443,15 @@ function idleState(id: ConnectionId): ConnectionState {
 
 /** The lowest `metadata.version` of each Kafka release. */
 const METADATA_VERSIONS: readonly (readonly [number, string])[] = [
-  [29, '4.2'],
+  [30, '4.3'],
+  [28, '4.2'],
   [26, '4.1'],
   [22, '4.0'],
-  [20, '3.9'],
-  [19, '3.8'],
+  [21, '3.9'],
+  [20, '3.8'],
   [15, '3.7'],
   [12, '3.6'],
-  [10, '3.5'],
+  [9, '3.5'],
   [8, '3.4'],
   [4, '3.3'],
 ]

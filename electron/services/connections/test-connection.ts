@@ -10,6 +10,7 @@ import type { ConnectionSecrets, ConnectionSecurity, TestStep } from '#contract/
 import { RegistryClient } from '../registry-client.ts'
 import { clientAccessOf, registryAddressOf } from './client-access.ts'
 import { connect, openOnce, resolve, runStep, STEP_TIMEOUT_MS, type StepContext } from './connection-steps.ts'
+import { detectProtocol } from './detect-protocol.ts'
 import { checkClock, checkPermissions, findAddressOf } from './inspect-cluster.ts'
 
 /** Maximum number of advertised addresses to test. */
@@ -62,13 +63,21 @@ async function* testServers(context: TestContext): AsyncGenerator<TestStep, stri
     let isReachable = true
     for (const [step, attempt] of steps) {
       const result = await runStep(context, { step, target: server }, () => attempt(server))
-      yield result
+      yield step === 'sasl' ? await withProtocolAdvice(context, result) : result
       isReachable = result.outcome !== 'failed'
       if (!isReachable) break
     }
     if (isReachable) reachable.push(server)
   }
   return reachable
+}
+
+/** With a wrong security protocol, the broker only closes the connection. This replaces such an error with its cause. */
+async function withProtocolAdvice(context: TestContext, step: TestStep): Promise<TestStep> {
+  if (step.outcome !== 'failed' || context.signal.aborted) return step
+  const [server = ''] = step.target.split(',')
+  const detail = await detectProtocol(context, server, context.access)
+  return detail === null ? step : { ...step, target: server, detail }
 }
 
 /** Returns a context whose connections use only some layers of the access. */
@@ -107,11 +116,11 @@ async function* testCluster(context: TestContext, servers: readonly string[]): A
       brokers = cluster.brokers
       return `Cluster ${cluster.clusterId ?? 'without an id'}`
     })
-    yield described
+    yield await withProtocolAdvice(context, described)
     if (described.outcome === 'failed') return
     yield await runStep(context, { step: 'metadata', target }, async () => {
       const metadata = await client.metadata({ ...limits, fresh: true })
-      return `${metadata.brokers.length} brokers, ${metadata.topics.size} topics`
+      return `Brokers: ${metadata.brokers.length}, topics: ${metadata.topics.size}`
     })
     const advertised = brokers.map(({ host, port }) => `${host}:${port}`)
     for (const [index, address] of advertised.slice(0, MAX_ADVERTISED).entries()) {
@@ -146,6 +155,6 @@ function testRegistry(context: TestContext): Promise<TestStep> {
       path: 'subjects',
       signal: context.signal,
     })
-    return `${subjects.length} subjects`
+    return `Subjects: ${subjects.length}`
   })
 }

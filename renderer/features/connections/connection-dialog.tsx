@@ -1,4 +1,5 @@
-import { useState } from 'react'
+import { useRef, useState } from 'react'
+import { flushSync } from 'react-dom'
 import {
   type ConnectionProfile,
   type Environment,
@@ -48,6 +49,7 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
   const [draft, setDraft] = useState(() => draftOf(profile))
   const [lastAction, setLastAction] = useState<LastAction>('nothing')
   const [tested, setTested] = useState<TestedSettings | null>(null)
+  const form = useRef<HTMLDivElement>(null)
   const test = useConnectionTest(tested)
   const save = useSaveConnection()
   const openPage = useOpenPage()
@@ -59,7 +61,9 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
     setTested(isValid ? { ...next, ...(profile === null ? {} : { id: profile.id }) } : null)
   }
   const submit = () => {
-    setLastAction('save')
+    flushSync(() => setLastAction('save'))
+    // The form is longer than the dialog, so the invalid field may be hidden.
+    form.current?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus()
     if (Object.keys(problemsOf(draft)).length > 0) return
     save.mutate(profile === null ? draft : { ...draft, id: profile.id }, {
       onSuccess: (saved) => {
@@ -107,7 +111,7 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
       }
     >
       <div className="connection-columns">
-        <div className="connection-form">
+        <div className="connection-form" ref={form}>
           {profile === null && <PasteField onRead={onRead} />}
           <TextField
             label="Bootstrap servers"
@@ -117,6 +121,13 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
             error={problems.bootstrapServers}
             isData
             autoFocus
+          />
+          <TextField
+            label="Name"
+            value={draft.name}
+            onChange={(name) => change({ name })}
+            error={problems.name}
+            maxLength={80}
           />
           <SecurityFields {...fields} />
           <NetworkFields {...fields} />
@@ -134,21 +145,10 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
   )
 }
 
-/** The name, the environment, the guard mode and the colour. */
-function SafetyFields({
-  draft,
-  problems,
-  onChange,
-}: Pick<SecurityFieldsProps, 'draft' | 'problems' | 'onChange'>) {
+/** The environment, the guard mode and the colour. */
+function SafetyFields({ draft, onChange }: Pick<SecurityFieldsProps, 'draft' | 'onChange'>) {
   return (
     <>
-      <TextField
-        label="Name"
-        value={draft.name}
-        onChange={(name) => onChange({ name })}
-        error={problems.name}
-        maxLength={80}
-      />
       <div className="form-columns">
         <SelectField<Environment>
           label="Environment"

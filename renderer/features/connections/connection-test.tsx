@@ -127,6 +127,12 @@ function AddressSuggestion({
   )
 }
 
+const FAILURES: Readonly<Partial<Record<TestStep['step'], string>>> = {
+  tls: 'The port is open, but TLS failed.',
+  sasl: 'The port is open, but the login failed.',
+  apiVersions: 'The port is open, but the first request failed.',
+}
+
 function summaryOf(steps: readonly TestStep[]): {
   readonly tone: 'good' | 'notice' | 'bad'
   readonly text: string
@@ -135,7 +141,8 @@ function summaryOf(steps: readonly TestStep[]): {
   if (steps.length === 0) return { tone: 'bad', text: 'The test ended without a result.' }
   if (failed.length === 0) return { tone: 'good', text: 'The cluster is reachable from this machine.' }
   if (!steps.some(({ step, outcome }) => step === 'metadata' && outcome !== 'failed')) {
-    return { tone: 'bad', text: 'The cluster is not reachable from this machine.' }
+    const reason = failed.map(({ step }) => FAILURES[step]).find(Boolean)
+    return { tone: 'bad', text: reason ?? 'The cluster is not reachable from this machine.' }
   }
   const brokerCount = failed.filter(({ step }) => step === 'advertised').length
   if (brokerCount === 0) return { tone: 'notice', text: 'Connected, but one step failed.' }

@@ -1,8 +1,8 @@
 /**
  * Reads the entries of a pasted configuration: a properties file, YAML of Spring or Docker Compose, JSON, a Python
- * dictionary, or the options of kcat.
+ * dictionary, or the options of kcat and rpk.
  */
-import { parse } from 'yaml'
+import { parseAllDocuments } from 'yaml'
 
 /** Names and values in the order of the text. The names are in lower case, with dots between their parts. */
 export type Entries = readonly (readonly [name: string, value: string])[]
@@ -12,12 +12,18 @@ const MAX_DEPTH = 20
 
 /** Returns the entries; an empty list if the text has none. */
 export function readEntries(text: string): Entries {
-  const readers = [readKcat, readYaml, readQuotedPairs, readProperties]
+  const readers = [readCommand, readYaml, readQuotedPairs, readProperties]
   for (const read of readers) {
     const entries = read(text)
-    if (entries.length > 0) return entries.map(([name, value]) => [normalized(name), value.trim()])
+    if (entries.length > 0)
+      return entries.map(([name, value]) => [normalized(name), withDefaults(value.trim())])
   }
   return []
+}
+
+/** Replaces variables of Spring and Docker Compose with their default values. */
+function withDefaults(value: string): string {
+  return value.replaceAll(/\$\{[\w.-]+:-?([^{}]*)\}/g, '$1')
 }
 
 /** `SASL_MECHANISM`, `sasl-mechanism` and `sasl.mechanism` are the same setting. */
@@ -26,14 +32,15 @@ function normalized(name: string): string {
 }
 
 /** `kcat -b broker:9093 -X security.protocol=SASL_SSL`. */
-function readKcat(text: string): Entries {
-  if (!/^\s*(\$\s*)?(kcat|kafkacat)\s/.test(text)) return []
-  const words = text.replaceAll('\\\n', ' ').match(/"[^"]*"|'[^']*'|\S+/g) ?? []
-  const unquoted = words.map((word) => word.replaceAll(/^["']|["']$/g, ''))
+function readCommand(text: string): Entries {
+  if (!/^\s*(\$\s*)?(kcat|kafkacat|rpk)\s/.test(text)) return []
+  const words = text.replaceAll('\\\n', ' ').match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []
+  const unquoted = words.map((word) => word.replaceAll(/(["'])(.*?)\1/g, '$2'))
   return unquoted.flatMap((word, index): Entries => {
     const next = unquoted[index + 1] ?? ''
-    if (word === '-b') return [['bootstrap.servers', next]]
-    if (word === '-X') return [splitPair(next)].filter((pair) => pair !== null)
+    if (word === '-b' || word === '--brokers') return [['bootstrap.servers', next]]
+    if (word === '-X')
+      return [splitPair(next.replace(/^(user|pass)=/, 'rpk.$&'))].filter((pair) => pair !== null)
     return word.startsWith('-X') ? [splitPair(word.slice(2))].filter((pair) => pair !== null) : []
   })
 }
@@ -41,6 +48,7 @@ function readKcat(text: string): Entries {
 function readProperties(text: string): Entries {
   return text
     .replaceAll(/\\\r?\n\s*/g, '')
+    .replaceAll(/\\([\\:=])/g, '$1')
     .split(/\r?\n/)
     .filter((line) => !/^\s*([#!]|$)/.test(line))
     .map((line) => splitPair(line.replace(/^\s*(export\s+|-\s+)/, '')))
@@ -52,25 +60,27 @@ function splitPair(text: string): readonly [string, string] | null {
   const match = /^\s*([\w.-]+)\s*=\s*([\s\S]*)$/.exec(text)
   if (match === null) return null
   const [, name = '', value = ''] = match
-  return [name, value.trim().replace(/^(["'])([\s\S]*)\1$/, '$2')]
+  return [name, value.trim().replace(/^(["'])([\s\S]*)\1,?$/, '$2')]
 }
 
-/** `"bootstrap.servers": "a:9092"`, as in JSON, Python and JavaScript. */
+/** `"bootstrap.servers": "a:9092"`, as in JSON, Python and JavaScript, or the arguments of `put` in Java. */
 function readQuotedPairs(text: string): Entries {
-  const pairs = text.matchAll(
-    /(["'])([\w.-]+)\1\s*(?:[:=]|=>)\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([\w.]+))/g,
-  )
+  const pairs = text
+    .replaceAll(/\b(?:put|setProperty)\(("[\w.]+"),/g, '$1:')
+    .matchAll(/(["'])([\w.-]+)\1\s*(?:[:=]|=>)\s*(?:"((?:[^"\\]|\\.)*)"|'((?:[^'\\]|\\.)*)'|([\w.]+))/g)
   return [...pairs].map(([, , name = '', double, single, plain]) => [
     name,
     (double ?? single ?? plain ?? '').replaceAll('\\n', '\n').replaceAll(/\\(.)/g, '$1'),
   ])
 }
 
-/** YAML and JSON. The names of nested values are joined. */
+/** YAML and JSON. The names of nested values are joined. Later documents, such as profiles of Spring, are ignored. */
 function readYaml(text: string): Entries {
   let value: unknown
   try {
-    value = parse(text)
+    value = parseAllDocuments(text, { schema: 'failsafe' })
+      .filter(({ errors }) => errors.length === 0)[0]
+      ?.toJS()
   } catch {
     return [] // another format
   }
@@ -90,6 +100,7 @@ function flatten(value: unknown, path: string, depth: number): Entries {
       : items.flatMap((item) => flatten(item, path, depth + 1))
   }
   if (typeof value === 'object') {
+    if (path.endsWith('.tls') && Object.keys(value).length === 0) return [[`${path}.enabled`, 'true']] // a profile of rpk
     return Object.entries(value).flatMap(([name, part]) =>
       flatten(part, path === '' ? name : `${path}.${name}`, depth + 1),
     )

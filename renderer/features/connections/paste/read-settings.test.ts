@@ -9,6 +9,13 @@ describe('readSettings', () => {
     ['security.protocol=PLAINTEXT\nbootstrap.servers=a:9092,\\\n  b:9092\nacks=all', 'a:9092,b:9092'],
     ['  "bootstrap.servers": "a:9092",', 'a:9092'],
     ['kcat -b localhost:9092 -L', 'localhost:9092'],
+    ['props.put("bootstrap.servers", "a:9092");', 'a:9092'],
+    ['spring.kafka.bootstrap-servers: ${SERVERS:a:9092}\n---\nother: profile', 'a:9092'],
+    ['services:\n  kafka:\n    image: apache/kafka:4\n    ports:\n      - 9092:9092', 'localhost:9092'],
+    [
+      'services:\n  r:\n    command:\n      - --advertise-kafka-addr in://r:9092,out://localhost:19092\n      - --smp 1',
+      'localhost:19092',
+    ],
     ['PLAINTEXT://a:9092', 'a:9092'],
     ['[::1]:9092', '[::1]:9092'],
     ["conf = {'bootstrap.servers': 'a:9092', 'client.id': socket.gethostname()}", 'a:9092'],
@@ -67,7 +74,7 @@ spring:
         jaas.config: org.apache.kafka.common.security.plain.PlainLoginModule required username='u' password='p';`)
     expect(settings).toMatchObject({
       bootstrapServers: 'a:9093,b:9093',
-      security: { protocol: 'SASL_SSL', mechanism: 'PLAIN', username: 'u' },
+      security: { protocol: 'SASL_SSL', mechanism: 'PLAIN', username: 'u', trustStore: '/etc/ca.jks' },
       secrets: { password: 'p' },
     })
   })
@@ -84,6 +91,56 @@ services:
       bootstrapServers: 'kafka:29092',
       security: { protocol: 'SASL_PLAINTEXT', mechanism: 'PLAIN' },
     })
+  })
+
+  it('selects the listener for this machine in a Docker Compose file', () => {
+    const settings = readSettings(`
+services:
+  one:
+    environment:
+      KAFKA_ADVERTISED_LISTENERS: PLAINTEXT://one:29092,HOST://localhost:9092
+      KAFKA_LISTENER_SECURITY_PROTOCOL_MAP: PLAINTEXT:PLAINTEXT,HOST:SASL_PLAINTEXT
+  two:
+    environment:
+      - KAFKA_CFG_ADVERTISED_LISTENERS=PLAINTEXT://two:29092,HOST://localhost:9093
+  connect:
+    environment:
+      CONNECT_BOOTSTRAP_SERVERS: one:29092`)
+    expect(settings).toMatchObject({
+      bootstrapServers: 'localhost:9092,localhost:9093',
+      security: { protocol: 'SASL_PLAINTEXT' },
+    })
+  })
+
+  it.each([
+    'rpk topic list -X brokers=a:1 -X tls.enabled=true -X sasl.mechanism=SCRAM-SHA-256 -X user=u -X pass="007"',
+    'kafka_api:\n  brokers: [a:1]\n  tls: {}\n  sasl:\n    user: u\n    password: 007\n    mechanism: SCRAM-SHA-256',
+    'KafkaProducer(\n bootstrap_servers=["a:1"],\n security_protocol="SASL_SSL",\n sasl_plain_username="u",\n sasl_plain_password="007",\n)',
+  ])('reads the login in %j', (text) => {
+    expect(readSettings(text)).toMatchObject({
+      bootstrapServers: 'a:1',
+      security: { protocol: 'SASL_SSL', username: 'u' },
+      secrets: { password: '007' },
+    })
+  })
+
+  it.each([
+    [
+      'ssl.key.location=/service.key\nssl.certificate.location=/service.cert',
+      { keyStore: '/service.cert', keyFile: '/service.key' },
+    ],
+    ['b-1.shop.c2.kafka.eu-west-1.amazonaws.com:9098', { region: 'eu-west-1' }],
+    ["sasl.jaas.config=OAuthBearerLoginModule required extension_pool='p-1';", { extensions: 'pool=p-1' }],
+    [
+      'ssl.truststore.location=C\\:\\\\ca.jks\nschema.registry.ssl.truststore.location=/other',
+      { trustStore: 'C:\\ca.jks' },
+    ],
+    [
+      'ssl.truststore.certificates=-----BEGIN X----- \\\n AB \\\n -----END X-----',
+      { trustStore: '-----BEGIN X-----\nAB\n-----END X-----' },
+    ],
+  ])('reads %j', (text, security) => {
+    expect(readSettings(text)?.security).toMatchObject(security)
   })
 
   it('reads the options of kcat', () => {
@@ -144,7 +201,7 @@ sasl.jaas.config=software.amazon.msk.auth.iam.IAMLoginModule required;`)
     ['sasl.mechanism=NTLM', 'Loupe does not support NTLM'],
     ['security.protocol=TLS', 'TLS is not a security protocol'],
     ['sasl.kerberos.keytab=/a.keytab', 'Loupe does not support this setting'],
-    ['ssl.key.location=/a.pem', 'save the key and the certificate in one file, and use it as the key store'],
+    ['sasl.password={{ API_SECRET }}', 'has a placeholder. Enter the value below'],
   ])('gives the reason why it does not use %s', (line, reason) => {
     expect(readSettings(`bootstrap.servers=a:1\n${line}`)?.unused).toMatchObject([{ reason }])
   })

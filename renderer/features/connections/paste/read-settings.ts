@@ -5,6 +5,7 @@ import {
   SaslMechanism,
   SecurityProtocol,
 } from '#contract/connections'
+import { brokerEntries } from './broker-entries.ts'
 import { type Entries, readEntries } from './read-entries.ts'
 
 /** A setting of the text that the connection does not use. */
@@ -38,20 +39,54 @@ export function readSettings(text: string): PastedSettings | null {
   const eventHub = /Endpoint=sb:\/\/([^/;\s"]+)\/?;SharedAccessKeyName=[^\s"]+/.exec(text)
   const entries = eventHub === null ? readEntries(text) : eventHubEntries(eventHub[0], eventHub[1] ?? '')
   const unused: UnusedSetting[] = []
-  for (const [name, value] of entries) {
+  // The connection has one trust store and one key store. Those for the brokers replace those for the registry.
+  const isForRegistry = ([name]: Entries[number]) => Number(name.includes('schema.registry.'))
+  for (const [name, value] of brokerEntries(entries) ??
+    entries.toSorted((a, b) => isForRegistry(b) - isForRegistry(a))) {
     const key = KEYS.find((known) => name === known || name.endsWith(`.${known}`))
-    const reason = key === undefined ? reasonFor(name) : READERS[key]?.(value, found)
+    const reason = key === undefined ? reasonFor(name) : readValue(key, value, found)
     if (reason !== undefined) unused.push({ name, reason })
   }
-  found.bootstrapServers ??= readServers(text)
+  if (!entries.some(([name]) => name.includes('.'))) found.bootstrapServers ??= readServers(text)
+  addImpliedSettings(found, entries)
   const isEmpty = found.bootstrapServers === null && Object.keys(found.security).length === 0
   return isEmpty ? null : { ...found, unused }
+}
+
+/** A value of a template, such as `{{ API_KEY }}` or `<password>`, also in quotes within a longer value. */
+const PLACEHOLDER = /(?<=^|["':])(\$\{[\w.-]+\}|\{\{[\w -]+\}\}|<[\w -]+>)(?=$|["':])/g
+
+function readValue(key: string, value: string, found: Found): string | undefined {
+  const known = value.replaceAll(PLACEHOLDER, '')
+  const reason = READERS[key]?.(withPemLines(known), found)
+  return known === value ? reason : 'has a placeholder. Enter the value below'
+}
+
+/** Restores the line breaks of PEM text, because a properties file removes or escapes them. */
+function withPemLines(value: string): string {
+  if (!value.startsWith('-----BEGIN ') || value.includes('\n')) return value
+  return (
+    value
+      .replaceAll('\\n', ' ')
+      .match(/-----[A-Z ]+-----|[\w+/=]{1,64}/g)
+      ?.join('\n') ?? value
+  )
+}
+
+/** rpk has no setting for the protocol, and the region of Amazon MSK is part of the host name. */
+function addImpliedSettings({ bootstrapServers, security }: Found, entries: Entries): void {
+  const hasTls = entries.some(([name, value]) => /(^|\.)tls\./.test(name) && value !== 'false')
+  if (hasTls) security.protocol ??= security.mechanism === undefined ? 'SSL' : 'SASL_SSL'
+  const region = /\.kafka(?:-serverless)?\.([\w-]+)\.amazonaws\./.exec(bootstrapServers ?? '')?.[1]
+  if (region !== undefined) security.region ??= region
+  // If the text does not say more, a password is sent only with TLS.
+  if (security.mechanism !== undefined) security.protocol ??= 'SASL_SSL'
 }
 
 /** Returns the servers in a list of `host:port`; null if there are none. */
 function readServers(text: string): string | null {
   const servers = text
-    .split(/[\s,;]+/)
+    .split(/[\s,;"']+/)
     .map((part) => part.replace(/^[a-z_]+:\/\//i, ''))
     .filter((part) => /^(\[[0-9a-f:.]+\]|[^\s,:[\]="']+):\d{1,5}$/i.test(part))
   return servers.length === 0 ? null : servers.join(',')
@@ -74,9 +109,20 @@ const servers: Reader = (value, found) => {
 }
 
 const setting =
-  (name: 'username' | 'tokenUrl' | 'scope' | 'trustStore' | 'keyStore' | 'region'): Reader =>
+  (
+    name:
+      | 'username'
+      | 'tokenUrl'
+      | 'scope'
+      | 'trustStore'
+      | 'keyStore'
+      | 'keyFile'
+      | 'region'
+      | 'extensions'
+      | 'serviceName',
+  ): Reader =>
   (value, { security }) => {
-    security[name] = value
+    security[name] = value.replace(/^file:(\/\/)?/, '') // Spring writes paths as URLs
     return undefined
   }
 
@@ -121,6 +167,8 @@ const jaas: Reader = (value, { security, secrets }) => {
   if (username !== undefined) security.username = username
   if (password !== undefined) secrets.password = password
   if (scope !== undefined) security.scope = scope
+  const extensions = [...value.matchAll(/\bextension_(\w+)/g)].map(([key, name]) => `${name}=${option(key)}`)
+  if (extensions.length > 0) security.extensions = extensions.join()
   return option('keyTab') === undefined
     ? undefined
     : 'Loupe does not read keytabs. Get a ticket with kinit -kt'
@@ -138,6 +186,7 @@ const READERS: Readonly<Record<string, Reader>> = {
   'bootstrap.servers': servers,
   'bootstrap.server': servers,
   bootstrapservers: servers,
+  brokers: servers,
   'metadata.broker.list': servers,
   'security.protocol': (value, { security }) => {
     const parsed = SecurityProtocol.safeParse(value.toUpperCase())
@@ -149,6 +198,13 @@ const READERS: Readonly<Record<string, Reader>> = {
   'sasl.mechanisms': mechanism,
   'sasl.username': setting('username'),
   'sasl.password': secret('password'),
+  'sasl.plain.username': setting('username'),
+  'sasl.plain.password': secret('password'),
+  'sasl.user': setting('username'),
+  'rpk.user': setting('username'),
+  'rpk.pass': secret('password'),
+  'sasl.oauthbearer.extensions': setting('extensions'),
+  'bearer.auth.token': secret('registryPassword'),
   'sasl.jaas.config': jaas,
   'sasl.oauthbearer.token.endpoint.url': setting('tokenUrl'),
   'sasl.oauthbearer.client.id': setting('username'),
@@ -156,10 +212,7 @@ const READERS: Readonly<Record<string, Reader>> = {
   'sasl.oauthbearer.client.secret': secret('password'),
   'sasl.oauthbearer.client.credentials.client.secret': secret('password'),
   'sasl.oauthbearer.scope': setting('scope'),
-  'sasl.kerberos.service.name': (value, { security }) => {
-    security.serviceName = value
-    return undefined
-  },
+  'sasl.kerberos.service.name': setting('serviceName'),
   'aws.region': setting('region'),
   'ssl.truststore.location': setting('trustStore'),
   'ssl.trust.store.location': setting('trustStore'),
@@ -177,9 +230,17 @@ const READERS: Readonly<Record<string, Reader>> = {
   'ssl.keystore.certificate.chain': clientKey,
   'ssl.key.pem': clientKey,
   'ssl.certificate.pem': clientKey,
-  'ssl.certificate.location': () =>
-    'save the key and the certificate in one file, and use it as the key store',
-  'ssl.key.location': () => 'save the key and the certificate in one file, and use it as the key store',
+  'ssl.certificate.location': setting('keyStore'),
+  'ssl.key.location': setting('keyFile'),
+  'ssl.cafile': setting('trustStore'),
+  'ssl.certfile': setting('keyStore'),
+  'ssl.keyfile': setting('keyFile'),
+  'tls.ca': setting('trustStore'),
+  'tls.ca.file': setting('trustStore'),
+  'tls.cert': setting('keyStore'),
+  'tls.cert.file': setting('keyStore'),
+  'tls.key': setting('keyFile'),
+  'tls.key.file': setting('keyFile'),
   'ssl.endpoint.identification.algorithm': (value, { security }) => {
     security.checksHostName = !['', 'none'].includes(value.toLowerCase())
     return undefined
@@ -195,9 +256,14 @@ const READERS: Readonly<Record<string, Reader>> = {
 const KEYS = Object.keys(READERS).sort((a, b) => b.length - a.length)
 
 /** The start of names that belong to security or the network, so the connection may not work without them. */
-const IMPORTANT = /(^|\.)(sasl|ssl|security|socks|proxy)\./
+const IMPORTANT = /(^|\.)(sasl|ssl|tls|bearer|security|socks|proxy)\./
+
+/** Loupe finds these values itself. */
+const DETECTED = /(store\.type|oauthbearer\.method|tls\.enabled|credentials\.source)$/
 
 function reasonFor(name: string): string {
   if (/interceptor|(^|\.)(de)?serializer|callback\.handler/.test(name)) return 'only for Java'
-  return IMPORTANT.test(name) ? 'Loupe does not support this setting' : 'not needed for a connection'
+  return IMPORTANT.test(name) && !DETECTED.test(name)
+    ? 'Loupe does not support this setting'
+    : 'not needed for a connection'
 }

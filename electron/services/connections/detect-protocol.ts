@@ -1,0 +1,65 @@
+/** Finds out whether a port needs TLS or SASL. It sends no credentials. */
+import { type ClientAccess, securedNetwork } from '#broker'
+import { NetworkError } from '#broker/base/network'
+import { ClientConnection } from '#broker/net/client-connection'
+import { parseAddress } from '#broker/net/parse-address'
+import { saslHandshake } from '#broker/wire/generated/sasl-handshake'
+import { errorNameOf } from '#broker/wire/kafka-error'
+import { openOnce, STEP_TIMEOUT_MS, type StepContext } from './connection-steps.ts'
+
+/** The error codes of Node for a server that has started a TLS handshake. */
+const TLS_SERVER = /CERT|UNABLE_TO_VERIFY|HANDSHAKE_FAILURE/
+
+/** Returns the setting to change if the port uses another security protocol than `access`; otherwise null. */
+export async function detectProtocol(
+  { runtime, signal }: StepContext,
+  server: string,
+  access: ClientAccess | null,
+): Promise<string | null> {
+  const { tls = null, sasl = null } = access ?? {}
+  const withTls = (options: ClientAccess['tls']) => ({
+    signal,
+    runtime: { ...runtime, network: securedNetwork(runtime, { ...access, sasl: null, tls: options }) },
+  })
+  const mechanisms = await mechanismsOf(withTls(tls), server).catch(() => null) // the caller reports its own error
+  if (mechanisms === null) {
+    const needsTls = tls === null && (await usesTls(withTls({}), server))
+    return needsTls
+      ? `${server} uses TLS. Set “Security” to ${sasl === null ? 'SSL or ' : ''}SASL_SSL.`
+      : null
+  }
+  const transport = tls === null ? 'PLAINTEXT' : 'SSL'
+  if (sasl === null && mechanisms.length > 0)
+    return `${server} requires a login with ${mechanisms.join(' or ')}. Set “Security” to SASL_${transport}.`
+  return sasl !== null && mechanisms.length === 0
+    ? `${server} does not use SASL. Set “Security” to ${transport}.`
+    : null
+}
+
+function usesTls(context: StepContext, server: string): Promise<boolean> {
+  return openOnce(context, server).then(
+    () => true,
+    (error: unknown) =>
+      error instanceof NetworkError && TLS_SERVER.test(String(Reflect.get(Object(error.cause), 'code'))),
+  )
+}
+
+/** A broker lists its mechanisms when it rejects an unknown one. Empty without SASL; null if the response does not say. */
+async function mechanismsOf({ runtime }: StepContext, server: string): Promise<readonly string[] | null> {
+  const connection = await ClientConnection.open(runtime, {
+    ...parseAddress(server),
+    clientId: 'loupe-test',
+    connectTimeoutMs: STEP_TIMEOUT_MS,
+  })
+  try {
+    const { errorCode, mechanisms } = await connection.send(
+      saslHandshake,
+      { mechanism: '' },
+      { version: 1, timeoutMs: STEP_TIMEOUT_MS },
+    )
+    if (errorNameOf(errorCode) === 'ILLEGAL_SASL_STATE') return []
+    return mechanisms.length === 0 ? null : mechanisms
+  } finally {
+    connection.close()
+  }
+}

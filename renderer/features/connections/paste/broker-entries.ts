@@ -1,0 +1,37 @@
+import type { Entries } from './read-entries.ts'
+
+const THIS_MACHINE = /^(localhost|127\.0\.0\.1):/
+
+/**
+ * Converts the settings of brokers, as in a Docker Compose file, to settings for a client on this machine. Null if the text has
+ * no broker. The other services of the file use addresses and paths that exist only in containers.
+ */
+export function brokerEntries(entries: Entries): Entries | null {
+  const valuesOf = (suffix: string) =>
+    entries.filter(([name]) => name.endsWith(suffix)).flatMap(([, value]) => value.split(/\s*,\s*/))
+  const redpanda = entries.flatMap(
+    ([, value]) => /--advertise-kafka-addr[\s=,]+(\S+?)(?=,?--|\s|$)/.exec(value)?.[1]?.split(',') ?? [],
+  )
+  const listeners = [...valuesOf('advertised.listeners'), ...redpanda].map((listener) => {
+    const [address = '', name = ''] = listener.split('://').reverse()
+    return { name, address: address.replace(/^:/, 'localhost:') }
+  })
+  const chosen = listeners.findLast(({ address }) => THIS_MACHINE.test(address)) ?? listeners[0]
+  if (chosen === undefined) {
+    const port = /(\d+):9092\b/.exec(valuesOf('.ports').join())?.[1]
+    return port === undefined ? null : [['bootstrap.servers', `localhost:${port}`]]
+  }
+  const mapped = valuesOf('listener.security.protocol.map').find((pair) => pair.startsWith(`${chosen.name}:`))
+  const protocol = mapped?.split(':')[1] ?? /^(SASL_)?(SSL|PLAINTEXT)$/.exec(chosen.name)?.[0] ?? 'PLAINTEXT'
+  return [
+    [
+      'bootstrap.servers',
+      listeners
+        .filter(({ name }) => name === chosen.name)
+        .map(({ address }) => address)
+        .join(),
+    ],
+    ['security.protocol', protocol],
+    ['sasl.mechanism', valuesOf('sasl.enabled.mechanisms')[0] ?? 'PLAIN'],
+  ]
+}
