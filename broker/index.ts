@@ -21,7 +21,7 @@ export {
   type StartClusterOptions,
   startCluster,
 } from './start-cluster.ts'
-export { CLUSTER_PROTOCOLS, type ClusterProtocol } from './start-options.ts'
+export { CLUSTER_PROTOCOLS, type ClusterProtocol, checkConfigs } from './start-options.ts'
 export { type RunningRegistry, registrySettingsOf, startRegistry } from './start-registry.ts'
 export { TIMER_PROFILES, type TimerProfile } from './timer-profiles.ts'
 export { KafkaError } from './wire/kafka-error.ts'

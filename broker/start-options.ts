@@ -168,7 +168,8 @@ function checkNodes(options: Readonly<Record<string, unknown>>): void {
   }
 }
 
-function checkConfigs(configs: unknown): void {
+/** Checks the names and values of static broker configs. @throws KafkaError INVALID_CONFIG. */
+export function checkConfigs(configs: unknown): void {
   if (!isRecord(configs)) {
     throw invalidOption(`configs must be an object of broker configs by name, not ${describeValue(configs)}`)
   }

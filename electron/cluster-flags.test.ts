@@ -20,12 +20,18 @@ describe('the flags of the cluster command', () => {
     expect(parseClusterFlags(['--version'])).toBe('version')
   })
 
+  it('accept broker configs', () => {
+    expect(settingsOf('--config', 'super.users=User:CN=a').configs).toEqual({ 'super.users': 'User:CN=a' })
+  })
+
   it('accept a comma-separated list of racks', () => {
     expect(settingsOf('--racks', 'a, b,a').racks).toEqual(['a', 'b', 'a'])
   })
 
   it.each([
     [['--racks', ',,,'], '--racks takes comma-separated names such as a,b,c, not ",,,".'],
+    [['--config', 'audit'], 'takes name=value'],
+    [['--config', 'audit.log.enable=maybe'], 'audit.log.enable'],
     [['--otlp', 'localhost:4318'], '--otlp takes an address'],
     [['--racks', 'a,,b'], 'not "a,,b".'],
     [['--racks', ''], 'not "".'],

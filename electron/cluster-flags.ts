@@ -2,9 +2,11 @@
 import {
   CLUSTER_PROTOCOLS,
   type ClusterProtocol,
+  checkConfigs,
   ISOLATIONS,
   type Isolation,
   KAFKA_RELEASES,
+  KafkaError,
   type KafkaRelease,
   NEWEST_RELEASE,
   parseRelease,
@@ -33,6 +35,7 @@ export const CLUSTER_HELP = `npm run cluster -- [options]
   --kafka-version V advertise the API versions and features of this Kafka release, 2.8 to 4.3 (4.3)
   --security HOW    ssl, sasl_plaintext or sasl_ssl: clients need a certificate or a password; the JSON line contains
                     "clientProperties", a file with the settings for Kafka's tools
+  --config K=V      a broker config, for example audit.log.enable=true; repeat the flag for more configs
   --control-port P  HTTP API on 127.0.0.1 to stop, kill, freeze, add and remove nodes, see docs/control-port.md;
                     0 picks a free port and prints it in the JSON line
   --no-registry     do not start the schema registry (port 8081, or the next free port)
@@ -67,6 +70,7 @@ export interface ClusterSettings {
   readonly release: KafkaRelease
   /** Undefined for a cluster without security. */
   readonly security: ClusterProtocol | undefined
+  readonly configs: Readonly<Record<string, string>>
   /** Null without a control port. */
   readonly controlPort: number | null
   readonly hasRegistry: boolean
@@ -90,6 +94,7 @@ export function parseClusterFlags(argv: readonly string[]): ClusterSettings | 'h
     otlp: { type: 'string' },
     'kafka-version': { type: 'string', default: NEWEST_RELEASE },
     security: { type: 'string' },
+    config: { type: 'string', multiple: true },
     'control-port': { type: 'string' },
     'no-registry': { type: 'boolean', default: false },
     demo: { type: 'boolean', default: false },
@@ -120,6 +125,7 @@ export function parseClusterFlags(argv: readonly string[]): ClusterSettings | 'h
       values.security === undefined
         ? undefined
         : choiceOption(values.security, 'security', CLUSTER_PROTOCOLS),
+    configs: configsOption(values.config ?? []),
     controlPort: controlPortOption(values['control-port'], { port, brokers }),
     hasRegistry: !values['no-registry'],
     demo: values.demo,
@@ -155,6 +161,22 @@ function controllersOption(
     max: isCombined ? Math.min(MAX_CONTROLLERS, brokers) : MAX_CONTROLLERS,
     condition: isCombined ? ` with --combined and ${brokers} brokers` : '',
   })
+}
+
+/** @throws UsageError. */
+function configsOption(pairs: readonly string[]): Readonly<Record<string, string>> {
+  const entries = pairs.map((pair) => {
+    const separator = pair.indexOf('=')
+    if (separator < 1) throw new UsageError(`--config takes name=value, not "${pair}".`)
+    return [pair.slice(0, separator), pair.slice(separator + 1)] as const
+  })
+  const configs = Object.fromEntries(entries)
+  try {
+    checkConfigs(configs)
+  } catch (error) {
+    throw error instanceof KafkaError ? new UsageError(`--config: ${error.message}`) : error
+  }
+  return configs
 }
 
 /** Advice against an even number of controllers; null for an odd number. */

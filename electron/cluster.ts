@@ -53,6 +53,7 @@ async function main(): Promise<void> {
     otlp: settings.otlp,
     release: settings.release,
     security: settings.security,
+    configs: settings.configs,
   })
   const advice = quorumAdvice(cluster.options.controllerCount)
   if (advice !== null) process.stderr.write(`loupe: ${advice}\n`)
