@@ -29,7 +29,11 @@ export const describeUserScramCredentialsHandler = brokerHandler({
       }),
     }
   },
-  fail: (error) => ({ errorCode: error.code, errorMessage: error.message, results: [] }),
+  fail: ({ code, message }, { users }) => {
+    const failure = { errorCode: code, errorMessage: message }
+    // As in Kafka, each requested user has a result without a name.
+    return { ...failure, results: (users ?? []).map(() => ({ ...failure, user: '', credentialInfos: [] })) }
+  },
 })
 
 function credentialsByUser(credentials: Iterable<UserScramCredentialRecord>) {

@@ -60,7 +60,11 @@ async function describe(
   const failed = topics === null ? [] : denied
   return byTopicName([
     ...described,
-    ...failed.map((each) => ({ ...each, partitionResponse: deniedPartition(each.partition) })),
+    ...failed.map((each) => ({
+      ...each,
+      topicId: ZERO_UUID,
+      partitionResponse: deniedPartition(each.partition),
+    })),
   ])
 }
 

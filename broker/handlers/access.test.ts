@@ -11,7 +11,9 @@ import { createAcls } from '../wire/generated/create-acls.ts'
 import { deleteAcls } from '../wire/generated/delete-acls.ts'
 import { describeAcls } from '../wire/generated/describe-acls.ts'
 import { describeGroups } from '../wire/generated/describe-groups.ts'
+import { describeShareGroupOffsets } from '../wire/generated/describe-share-group-offsets.ts'
 import { saslAuthenticate } from '../wire/generated/sasl-authenticate.ts'
+import { ZERO_UUID } from '../wire/reader.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
 import { brokerTable } from './table.ts'
 
@@ -101,6 +103,17 @@ describe('access to every API', () => {
     const all = { topics: null } as never
     const denied = await fixture.call(metadata?.api as never, all, { version: 12, user: 'alice' })
     expect(denied).toMatchObject({ topics: [] })
+  })
+
+  it('hides the id of a denied topic in the offsets of a share group', async () => {
+    await setPermissions([['DESCRIBE', 'GROUP', 'shop']])
+    const groups = [{ groupId: 'shop', topics: [{ topicName: 'hidden', partitions: [0] }] }]
+    await fixture.topic('hidden')
+    await expect
+      .poll(() => fixture.call(describeShareGroupOffsets, { groups }, { version: 1, user: 'alice' }), {
+        timeout: PATIENCE_MS,
+      })
+      .toMatchObject({ groups: [{ topics: [{ topicId: ZERO_UUID }] }] })
   })
 
   it('closes the connection of a client that is not authenticated, and rejects a wrong password', async () => {

@@ -200,7 +200,11 @@ export class BrokerListeners {
       connectionDelayMs: () =>
         isInternal ? 0 : services.quotas.connectionDelayMs(configs().maxConnectionsPerSecond),
       mayConnect: (address) => isInternal || services.quotas.mayConnect(address),
-      tls: tls === null ? null : { ...tls, clientAuth: this.#options.settings.clientAuth },
+      // As in Kafka, ssl.client.auth does not apply to SASL_SSL (KIP-684).
+      tls:
+        tls === null
+          ? null
+          : { ...tls, clientAuth: settings.protocol === 'SSL' ? this.#options.settings.clientAuth : 'none' },
       processor,
     })
     this.#options.mbeans?.addListener(settings.name, listener, processor.authentications)

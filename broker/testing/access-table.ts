@@ -73,7 +73,7 @@ function onTransaction(
 ): Row {
   return {
     key,
-    request: () => ({ transactionalId: TXN, producerId: 1, producerEpoch: 0, ...request }),
+    request: () => ({ transactionalId: TXN, producerId: 0, producerEpoch: 0, ...request }),
     needs: [txn(operation), ...needs],
     denied: 'TRANSACTIONAL_ID_AUTHORIZATION_FAILED',
   }
@@ -146,7 +146,7 @@ export const ROWS: readonly Row[] = [
     topics: [{ name: TOPIC, partitions: [{ partitionIndex: 0, offset: 0 }] }],
     timeoutMs: 1_000,
   })),
-  onTransaction(22, 'WRITE', { transactionTimeoutMs: 1_000, producerId: -1, producerEpoch: -1 }),
+  onTransaction(22, 'WRITE', { transactionTimeoutMs: 600_000, producerId: -1, producerEpoch: -1 }),
   onTopic(23, 'DESCRIBE', () => ({
     replicaId: -1,
     topics: [{ topic: TOPIC, partitions: [{ partition: 0, leaderEpoch: 0 }] }],
@@ -224,7 +224,7 @@ export const ROWS: readonly Row[] = [
   onTopic(32, 'DESCRIBE_CONFIGS', () => ({ resources: [configResource] })),
   onTopic(33, 'ALTER_CONFIGS', () => ({ resources: [configResource], validateOnly: true })),
   onCluster(34, 'ALTER', { dirs: [{ path: '/x', topics: [{ name: 'missing', partitions: [0] }] }] }),
-  onCluster(35, 'DESCRIBE', { topics: null }),
+  onCluster(35, 'DESCRIBE', { topics: [{ topic: TOPIC, partitions: [0] }] }),
   onTopic(37, 'ALTER', () => ({
     topics: [{ name: TOPIC, count: 1, assignments: null }],
     timeoutMs: 1_000,
@@ -246,9 +246,9 @@ export const ROWS: readonly Row[] = [
   ),
   onCluster(48, 'DESCRIBE_CONFIGS', { components: [], strict: false }),
   onCluster(49, 'ALTER_CONFIGS', { entries: [{ entity: [], ops: [] }], validateOnly: true }),
-  onCluster(50, 'DESCRIBE', { users: [] }),
+  onCluster(50, 'DESCRIBE', { users: [{ name: 'billing' }] }),
   onCluster(51, 'ALTER', { deletions: [{ name: 'missing', mechanism: 1 }], upsertions: [] }),
-  onCluster(55, 'DESCRIBE', { topics: [] }),
+  onCluster(55, 'DESCRIBE', { topics: [{ topicName: '__cluster_metadata', partitions }] }),
   onCluster(57, 'ALTER', { timeoutMs: 1_000, featureUpdates: [], validateOnly: true }),
   onTopic(61, 'READ', () => ({ topics: [{ name: TOPIC, partitionIndexes: [0] }] })),
   onCluster(64, 'ALTER', { brokerId: 99 }),

@@ -26,14 +26,22 @@ export const apacheKafkaProgram: Program = {
   limitMs: 420_000,
   missingReason: () => findChromium().reason ?? null,
   run: async (run) => {
-    const bootstrap = await startApacheKafka(run)
-    await run.commands.run({
-      file: process.execPath,
-      args: ['scripts/bootstrap.mjs', 'e2e', '--project=kafka'],
-      folder: ROOT,
-      env: { LOUPE_KAFKA: bootstrap },
-    })
+    await runPageTests(run, 'apache-kafka.spec', { LOUPE_KAFKA: await startApacheKafka(run) })
   },
+}
+
+/** Runs one file of `e2e/kafka`. */
+export async function runPageTests(
+  { commands }: Run,
+  spec: string,
+  env: Readonly<Record<string, string>>,
+): Promise<void> {
+  await commands.run({
+    file: process.execPath,
+    args: ['scripts/bootstrap.mjs', 'e2e', '--project=kafka', spec],
+    folder: ROOT,
+    env,
+  })
 }
 
 /** Starts as many brokers as `run` has. The first broker is also the controller. Returns the bootstrap servers. */

@@ -9,7 +9,7 @@ import { topicTools } from './kafka-tools/topics.ts'
 import { metricsPrograms } from './metrics.ts'
 import { offsetResetProgram } from './offset-resets.ts'
 import type { Program, Run } from './program.ts'
-import { securedKafkaProgram } from './security/secured-kafka.ts'
+import { securedKafkaPrograms } from './security/secured-kafka.ts'
 import { securityToolsProgram } from './security/security-tools.ts'
 import { goCommand, goTestCommand, pythonCommand, rustCommand } from './toolchains.ts'
 
@@ -123,7 +123,7 @@ export const programs: readonly Program[] = [
   apacheKafkaProgram,
   ...metricsPrograms,
   offsetResetProgram,
-  securedKafkaProgram,
+  ...securedKafkaPrograms,
   securityToolsProgram,
   ...goPrograms,
   ...otherPrograms,

@@ -10,6 +10,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { createCertificate } from '#broker/security/certificates'
 import { type RunningCluster, startCluster } from '#broker/start-cluster'
 import { scaledMs } from '#broker/testing/time-limits'
+import { java, python, skipWithoutJava, skipWithoutPython } from './external-clients.ts'
 import { hasKcat, kcat, kcatSettings } from './kcat.ts'
 import { uniqueName, until } from './wire-cluster.ts'
 
@@ -62,38 +63,77 @@ function tokenFor(username: string): string {
   return `${encode({ alg: 'none' })}.${encode({ sub: username, iat: nowSeconds, exp: nowSeconds + 600 })}.`
 }
 
-/** The settings of kcat for a listener. */
-function kcatArguments(protocol: string, mechanism: string | null, password = clientSettings().password) {
-  const write = (name: string, text: string) => {
-    const file = path.join(folder, name)
-    fs.writeFileSync(file, text)
-    return file
-  }
-  const { authority, certificate, key, username } = clientSettings()
+const securityFile = (name: string) => path.join(path.dirname(clientSettings().propertiesFile), name)
+
+function librdkafkaSettings(protocol: string, mechanism: string | null): string[] {
+  const { username, password } = clientSettings()
+  const login =
+    mechanism === 'OAUTHBEARER'
+      ? ['enable.sasl.oauthbearer.unsecure.jwt=true', `sasl.oauthbearer.config=principal=${username}`]
+      : [`sasl.username=${username}`, `sasl.password=${password}`]
   return [
-    '-b',
-    servers(protocol),
-    ...kcatSettings(
-      `security.protocol=${protocol}`,
-      `ssl.ca.location=${write('ca.pem', authority)}`,
-      ...(protocol === 'SSL'
-        ? [
-            `ssl.certificate.location=${write('own.pem', certificate)}`,
-            `ssl.key.location=${write('own.key', key)}`,
-          ]
-        : []),
-      ...(mechanism === null ? [] : [`sasl.mechanism=${mechanism}`]),
-      ...(mechanism === 'OAUTHBEARER'
-        ? ['enable.sasl.oauthbearer.unsecure.jwt=true', `sasl.oauthbearer.config=principal=${username}`]
-        : []),
-      ...(mechanism === null || mechanism === 'OAUTHBEARER'
-        ? []
-        : [`sasl.username=${username}`, `sasl.password=${password}`]),
-    ),
+    `bootstrap.servers=${servers(protocol)}`,
+    `security.protocol=${protocol}`,
+    `ssl.ca.location=${securityFile('ca.pem')}`,
+    ...(mechanism === null
+      ? [
+          `ssl.certificate.location=${securityFile('admin.pem')}`,
+          `ssl.key.location=${securityFile('admin.key')}`,
+        ]
+      : [`sasl.mechanism=${mechanism}`, ...login]),
   ]
 }
 
+const kcatArguments = (protocol: string, mechanism: string | null) =>
+  kcatSettings(...librdkafkaSettings(protocol, mechanism))
+
+/** Uses the PKCS #12 files with Java's default type, JKS. */
+function javaProperties(protocol: string, mechanism: (typeof MECHANISMS)[number] | null): string {
+  const { username, password } = clientSettings()
+  const login =
+    mechanism === 'OAUTHBEARER'
+      ? `oauthbearer.OAuthBearerLoginModule required unsecuredLoginStringClaim_sub="${username}"`
+      : `${mechanism === 'PLAIN' ? 'plain.Plain' : 'scram.Scram'}LoginModule required username="${username}" password="${password}"`
+  return [
+    `bootstrap.servers=${servers(protocol)}`,
+    `security.protocol=${protocol}`,
+    `ssl.truststore.location=${securityFile('truststore.p12')}`,
+    `ssl.truststore.password=${password}`,
+    ...(mechanism === null
+      ? [`ssl.keystore.location=${securityFile('admin.p12')}`, `ssl.keystore.password=${password}`]
+      : [`sasl.mechanism=${mechanism}`, `sasl.jaas.config=org.apache.kafka.common.security.${login};`]),
+  ].join('\n')
+}
+
+it('the Java client writes and reads with every listener and mechanism', {
+  timeout: scaledMs(180_000),
+}, async (context) => {
+  skipWithoutJava(context)
+  const output = await java([
+    path.join(import.meta.dirname, 'java/SecuredClient.java'),
+    ...ACCESS.map(([protocol, mechanism]) => javaProperties(protocol, mechanism)),
+  ])
+  expect(output.match(/a secret message/g)?.length, output).toBe(ACCESS.length)
+})
+
+it('confluent-kafka writes and reads with every listener and mechanism', {
+  timeout: scaledMs(180_000),
+}, async (context) => {
+  skipWithoutPython(context)
+  const program = path.join(import.meta.dirname, 'python/secured_client.py')
+  for (const [protocol, mechanism] of ACCESS) {
+    const output = await python([program, uniqueName('python'), ...librdkafkaSettings(protocol, mechanism)])
+    expect(output, `${protocol} ${mechanism}`).toMatch(/^a secret message$/m)
+  }
+})
+
 describe.skipIf(!hasKcat)('kcat', () => {
+  it('connects with the file kcat.conf', async () => {
+    expect((await kcat(['-b', cluster.bootstrap, '-F', securityFile('kcat.conf'), '-L'])).stdout).toContain(
+      '2 brokers',
+    )
+  })
+
   it.each(ACCESS)('writes and reads with %s %s', async (protocol, mechanism) => {
     const topic = uniqueName('kcat')
     const settings = kcatArguments(protocol, mechanism)
@@ -133,31 +173,28 @@ describe('kafkajs', () => {
 })
 
 describe('@platformatic/kafka', () => {
-  it.each([['PLAIN'], ['SCRAM-SHA-256'], ['SCRAM-SHA-512']] as const)(
-    'writes and reads with SASL_SSL %s',
-    async (mechanism) => {
-      const { username, password, authority } = clientSettings()
-      const options = {
-        clientId: 'security-test',
-        bootstrapBrokers: cluster.bootstrap.split(','),
-        tls: { ca: authority },
-        sasl: { mechanism, username, password },
-      }
-      const topic = uniqueName('platformatic')
-      const admin = new Admin(options)
-      await admin.createTopics({ topics: [topic], partitions: 1, replicas: 2 })
-      await admin.close()
-      const producer = new Producer({ ...options, serializers: stringSerializers })
-      await producer.send({ messages: [{ topic, key: 'k', value: 'v' }] })
-      await producer.close()
-      const consumer = new Consumer({ ...options, groupId: topic, deserializers: stringDeserializers })
-      const stream = await consumer.consume({ topics: [topic], mode: 'earliest' })
-      const { value } = await new Promise<{ value: string }>((resolve) => stream.once('data', resolve))
-      expect(value).toBe('v')
-      await stream.close()
-      await consumer.close(true)
-    },
-  )
+  it.each(ACCESS)('writes and reads with %s %s', async (protocol, mechanism) => {
+    const { username, password, authority, certificate, key } = clientSettings()
+    const options = {
+      clientId: 'security-test',
+      bootstrapBrokers: servers(protocol).split(','),
+      ...(protocol === 'SASL_PLAINTEXT' ? {} : { tls: { ca: authority, cert: certificate, key } }),
+      ...(mechanism === null ? {} : { sasl: { mechanism, username, password, token: tokenFor(username) } }),
+    }
+    const topic = uniqueName('platformatic')
+    const admin = new Admin(options)
+    await admin.createTopics({ topics: [topic], partitions: 1, replicas: 2 })
+    await admin.close()
+    const producer = new Producer({ ...options, serializers: stringSerializers })
+    await producer.send({ messages: [{ topic, key: 'k', value: 'v' }] })
+    await producer.close()
+    const consumer = new Consumer({ ...options, groupId: topic, deserializers: stringDeserializers })
+    const stream = await consumer.consume({ topics: [topic], mode: 'earliest', maxWaitTime: 50 })
+    const { value } = await new Promise<{ value: string }>((resolve) => stream.once('data', resolve))
+    expect(value).toBe('v')
+    await stream.close()
+    await consumer.close(true)
+  })
 })
 
 describe('clients with wrong settings', () => {
@@ -239,7 +276,7 @@ describe('TLS between brokers', () => {
       brokers: 2,
       combined: true,
       security: 'ssl',
-      configs: { 'security.inter.broker.protocol': 'SASL_SSL' },
+      configs: { 'security.inter.broker.protocol': 'SASL_SSL', 'ssl.client.auth': 'required' },
     })
     try {
       const { client } = secured
@@ -267,10 +304,19 @@ describe('TLS between brokers', () => {
       const [host, port] = (secured.bootstrap.split(',')[0] ?? '').split(':')
       const nameOfBroker = () =>
         new Promise<unknown>((resolve, reject) => {
-          const socket = tls.connect({ host: host ?? '', port: Number(port), ca: client.authority }, () => {
-            resolve(socket.getPeerCertificate().subject.CN)
-            socket.destroy()
-          })
+          const socket = tls.connect(
+            {
+              host: host ?? '',
+              port: Number(port),
+              ca: client.authority,
+              cert: client.certificate,
+              key: client.key,
+            },
+            () => {
+              resolve(socket.getPeerCertificate().subject.CN)
+              socket.destroy()
+            },
+          )
           socket.on('error', reject)
         })
       const endMs = Date.now() + scaledMs(30_000)

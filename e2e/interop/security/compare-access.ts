@@ -1,16 +1,16 @@
-/**
- * Sends the requests of the access table to two clusters. Compares every field of the denied responses, and the
- * authorization errors with the first ACL and with all ACLs of a request.
- */
+/** Sends each API to two clusters: without ACLs, with the first ACL, and with all required ACLs. Compares every field. */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { KafkaClient, runtimeWith, systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { brokerTable } from '#broker/handlers/table'
 import { ClientConnection } from '#broker/net/client-connection'
 import { parseAddress } from '#broker/net/parse-address'
-import { aclOf, denialsIn, ROWS, type Row, TOPIC } from '#broker/testing/access-table'
+import { aclOf, ROWS, type Row, TOPIC } from '#broker/testing/access-table'
 import { PATIENCE_MS } from '#broker/testing/time-limits'
+import { findCoordinator } from '#broker/wire/generated/find-coordinator'
+import { errorCode } from '#broker/wire/kafka-error'
 import { expectEqual } from '../checks.ts'
+import { KNOWN_DIFFERENCES } from './known-differences.ts'
 
 export const USER = { username: 'billing', password: 'billing-secret' } as const
 
@@ -20,13 +20,61 @@ interface Listeners {
   readonly sasl: string
 }
 
-/**
- * Fields that may differ: Loupe has its own error messages, and each cluster has its own id and ports. For a failed
- * partition of a Fetch, `abortedTransactions` is null in Loupe and empty in Kafka. Both mean that there are none.
- */
-const OWN_VALUES = /(errorMessage|clusterId|brokers\.0\.port|abortedTransactions)$/
+type Request = Omit<Row, 'denied'>
 
-const DELETE_TOPICS = 20
+const UNKNOWN_TOKEN = { hmac: Buffer.from('unknown'), renewPeriodMs: 1, expiryTimePeriodMs: 1 }
+
+/** These APIs filter their response, or need no permission. */
+const OTHER_REQUESTS: readonly Request[] = [
+  { key: 16, request: () => ({ statesFilter: [], typesFilter: [] }), needs: [['DESCRIBE', 'GROUP', 'shop']] },
+  {
+    key: 38,
+    request: () => ({
+      ownerPrincipalType: 'User',
+      ownerPrincipalName: 'other',
+      renewers: [],
+      maxLifetimeMs: -1,
+    }),
+    needs: [['CREATE_TOKENS', 'USER', 'User:other']],
+  },
+  { key: 39, request: () => UNKNOWN_TOKEN, needs: [] },
+  { key: 40, request: () => UNKNOWN_TOKEN, needs: [] },
+  { key: 41, request: () => ({ owners: null }), needs: [['DESCRIBE_TOKENS', 'USER', 'User:other']] },
+  {
+    key: 60,
+    request: () => ({ includeClusterAuthorizedOperations: true }),
+    needs: [['ALTER', 'CLUSTER', 'kafka-cluster']],
+  },
+  {
+    key: 66,
+    request: () => ({ stateFilters: [], producerIdFilters: [] }),
+    needs: [['DESCRIBE', 'TRANSACTIONAL_ID', 'tx']],
+  },
+]
+
+/**
+ * Not compared: the login (17, 18, 36) comes before the authorization. Kafka offers telemetry (71, 72) only with a plugin. Loupe
+ * rejects all requests for Streams groups (88, 89).
+ */
+const SKIPPED_KEYS = [17, 18, 36, 71, 72, 88, 89]
+
+/** While a coordinator loads, or a transaction ends, Kafka asks the client to repeat the request. */
+const TEMPORARY_ERRORS: ReadonlySet<string> = new Set(
+  (
+    [
+      'COORDINATOR_LOAD_IN_PROGRESS',
+      'COORDINATOR_NOT_AVAILABLE',
+      'NOT_COORDINATOR',
+      'CONCURRENT_TRANSACTIONS',
+    ] as const
+  ).map((name) => String(errorCode(name))),
+)
+const MAX_ATTEMPTS = 100
+
+/** DeleteTopics and DeleteGroups come last, because the other requests need the topic and the group. */
+const deletes = ({ key }: Request) => Number(key === 20 || key === 42)
+const REQUESTS = [...ROWS, ...OTHER_REQUESTS].toSorted((a, b) => deletes(a) - deletes(b))
+
 const RESPONSE_TIMEOUT_MS = 15_000
 const POLL_INTERVAL_MS = 20
 
@@ -37,9 +85,28 @@ export async function compareAccess(
   authority: string,
 ): Promise<readonly string[]> {
   const [ours, theirs] = await Promise.all([responsesOf(loupe, authority), responsesOf(kafka, authority)])
-  return [...new Set([...ours.keys(), ...theirs.keys()])]
-    .filter((field) => ours.get(field) !== theirs.get(field) && !OWN_VALUES.test(field))
+  const covered = new Set([...SKIPPED_KEYS, ...REQUESTS.map(({ key }) => key)])
+  expectEqual(
+    'APIs without a request',
+    [...brokerTable.keys()].filter((key) => !covered.has(key)),
+    [],
+  )
+  const fields = [...new Set([...ours.keys(), ...theirs.keys()])]
+  const different = fields.filter((field) => ours.get(field) !== theirs.get(field))
+  process.stdout.write(
+    `${REQUESTS.length} requests, ${fields.length} fields, ${different.length} different\n`,
+  )
+  for (const [pattern, reason] of KNOWN_DIFFERENCES)
+    process.stdout.write(`  ${different.filter((field) => pattern.test(field)).length}: ${reason}\n`)
+  return different
+    .filter((field) => !KNOWN_DIFFERENCES.some(([pattern]) => pattern.test(field)))
     .map((field) => `${field}: Loupe ${ours.get(field)}, Kafka ${theirs.get(field)}`)
+}
+
+/** Creates `USER` with both SCRAM mechanisms. */
+export async function addUser({ admin }: KafkaClient): Promise<void> {
+  for (const mechanism of ['SCRAM-SHA-256', 'SCRAM-SHA-512'] as const)
+    await admin.setScramPassword({ user: USER.username, password: USER.password, mechanism })
 }
 
 async function responsesOf({ open, sasl }: Listeners, trusted: string): Promise<ReadonlyMap<string, string>> {
@@ -52,20 +119,25 @@ async function responsesOf({ open, sasl }: Listeners, trusted: string): Promise<
     while ((await admin.describeAcls()).length < permissions.length) await sleep(POLL_INTERVAL_MS)
   }
   try {
-    for (const mechanism of ['SCRAM-SHA-256', 'SCRAM-SHA-512'] as const)
-      await admin.setScramPassword({ user: USER.username, password: USER.password, mechanism })
-    await admin.createTopics([{ name: TOPIC, partitionCount: 1, replicationFactor: 1 }])
+    await addUser(client)
+    await admin.createTopics([
+      { name: TOPIC, partitionCount: 1, replicationFactor: 1, configs: new Map([['retention.ms', '-1']]) },
+    ])
     await admin.alterGroupOffsets('shop', [{ topic: TOPIC, partition: 0, offset: 0 }]) // waits for the coordinator
     const topicId = (await client.metadata({ fresh: true })).topics.get(TOPIC)?.topicId ?? ''
+    // These requests create the topics of the transaction coordinator and the share coordinator.
+    for (const [keyType, key] of [
+      [1, 'tx'],
+      [2, `shop:${topicId}:0`],
+    ] as const)
+      await client.send(findCoordinator, { keyType, coordinatorKeys: [key] }, { broker: 'any' })
     const connect = () =>
       ClientConnection.open(
         runtimeWith({ sasl: { mechanism: 'SCRAM-SHA-512', ...USER }, tls: { trusted } }),
         { ...parseAddress(sasl), clientId: 'interop', connectTimeoutMs: PATIENCE_MS },
       )
     const fields = new Map<string, string>()
-    for (const row of ROWS.toSorted(
-      (a, b) => Number(a.key === DELETE_TOPICS) - Number(b.key === DELETE_TOPICS),
-    )) {
+    for (const row of REQUESTS) {
       const handler = brokerTable.get(row.key)
       const version = row.version ?? handler?.versions.max ?? -1
       const name = `${handler?.api.name} v${version}`
@@ -77,30 +149,43 @@ async function responsesOf({ open, sasl }: Listeners, trusted: string): Promise<
             version,
             timeoutMs: RESPONSE_TIMEOUT_MS,
           })
-          .catch((error: unknown) => {
-            fields.set(`${name} failure`, describeError(error))
-          })
-      await allow([])
-      for (const [field, value] of fieldsOf(await send(), name))
-        fields.set(field, value === topicId ? 'the topic id' : value)
-      for (const count of new Set([1, row.needs.length])) {
+          .catch((error: unknown) => ({ failure: describeError(error) }))
+      for (const count of new Set([0, Math.min(1, row.needs.length), row.needs.length])) {
         await allow(row.needs.slice(0, count))
-        fields.set(`${name} with ${count} ACLs`, [...denialsIn(await send())].join() || 'allowed')
+        for (const [field, value] of await finalFieldsOf(send, `${name}, ${count} ACLs: `))
+          fields.set(field, value === topicId ? 'the topic id' : value)
       }
       connection.close()
     }
-    expectEqual(
-      'the list of users',
-      (await admin.listScramUsers()).some(({ name }) => name === USER.username),
-      true,
-    )
     return fields
   } finally {
     await client.close()
   }
 }
 
+async function finalFieldsOf(send: () => Promise<unknown>, name: string) {
+  for (let attempt = 1; ; attempt += 1) {
+    const fields = fieldsOf(await send(), name)
+    const isTemporary = fields.some(
+      ([field, value]) => /errorCode$/i.test(field) && TEMPORARY_ERRORS.has(value),
+    )
+    if (!isTemporary || attempt === MAX_ATTEMPTS) return fields
+    await sleep(POLL_INTERVAL_MS)
+  }
+}
+
+/** Items of lists are identified by their names, because the protocol does not define their order. */
 function fieldsOf(value: unknown, name: string): readonly (readonly [string, string])[] {
   if (typeof value !== 'object' || value === null) return [[name, String(value)]]
-  return Object.entries(value).flatMap(([key, child]) => fieldsOf(child, `${name}.${key}`))
+  if (Buffer.isBuffer(value)) return [[name, value.toString('hex')]]
+  if (Array.isArray(value) && value.length === 0) return [[name, 'empty']]
+  return Object.entries(value).flatMap(([key, child]) => {
+    const itemName = Array.isArray(value)
+      ? (child?.name ?? child?.user ?? child?.resourceName ?? child?.mechanism)
+      : null
+    return fieldsOf(
+      child,
+      `${name}.${itemName || key}${child?.resourceType === undefined ? '' : `:${child.resourceType}`}`,
+    )
+  })
 }

@@ -1,51 +1,71 @@
-/** Connects the services of the app to a secured Apache Kafka, and compares its authorization with Loupe's. */
+/** Connects the app to a secured Apache Kafka, and compares its authorization with Loupe's. */
 import { once } from 'node:events'
-import fs from 'node:fs'
 import http from 'node:http'
 import path from 'node:path'
 import { UnsecuredJWT } from 'jose'
-import { startCluster } from '#broker'
-import { type ConnectionSecurity, NO_CONNECTION_SECURITY } from '#contract/connections'
-import { connectionsIn } from '../../../electron/testing/connections-fixture.ts'
-import { freePort, startApacheKafka } from '../apache-kafka.ts'
-import { CheckFailure, expectEqual } from '../checks.ts'
+import { type RunningCluster, startCluster } from '#broker'
+import { aclOf } from '#broker/testing/access-table'
+import { findChromium } from '../../../scripts/test-tools.ts'
+import { freePort, runPageTests, startApacheKafka } from '../apache-kafka.ts'
+import { CheckFailure } from '../checks.ts'
+import { withLoupeClient } from '../kafka-tools/tool.ts'
 import type { Program, Run } from '../program.ts'
-import { compareAccess, USER } from './compare-access.ts'
+import { addUser, compareAccess, USER } from './compare-access.ts'
 import { startRealm } from './kerberos-realm.ts'
 
 const MODULES = 'org.apache.kafka.common.security'
 /** Clients of the listeners without TLS prepare both clusters. */
-const SUPER_USERS = { 'super.users': 'User:ANONYMOUS' }
+const CONFIGS = { 'super.users': 'User:ANONYMOUS', 'delegation.token.secret.key': 'interop' }
 
-export const securedKafkaProgram: Program = {
-  name: 'Secured Apache Kafka',
-  toolchain: 'java',
-  package: 'kafka',
-  limitMs: 600_000,
-  checks:
-    'with one broker: denied requests have the same responses in Loupe and Apache Kafka, and the same ACLs allow them; the app connects with mutual TLS, PLAIN, SCRAM and OAUTHBEARER',
-  run: async (run) => {
+interface Clusters {
+  readonly loupe: RunningCluster
+  readonly kafka: Awaited<ReturnType<typeof startSecuredKafka>>
+  /** Contains the certificates of both clusters. */
+  readonly folder: string
+}
+
+export const securedKafkaPrograms: readonly Program[] = [
+  {
+    name: 'Secured Apache Kafka: ACLs',
+    toolchain: 'java',
+    package: 'kafka',
+    limitMs: 600_000,
+    checks:
+      'with one broker: allowed and denied requests have the same responses in Loupe and Apache Kafka, except the listed differences',
+    run: withClusters(async (_, { loupe, kafka }) => {
+      const listeners = { open: loupe.listeners['OPEN'] ?? '', sasl: loupe.bootstrap }
+      const differences = await compareAccess(listeners, kafka, loupe.client?.authority ?? '')
+      for (const difference of differences) process.stderr.write(`${difference}\n`)
+      if (differences.length > 0) throw new CheckFailure(`${differences.length} fields differ`)
+    }),
+  },
+  {
+    name: 'Secured Apache Kafka: pages',
+    toolchain: 'java',
+    package: 'kafka',
+    limitMs: 900_000,
+    checks:
+      'with one broker: the pages connect and read records with mutual TLS, PLAIN, SCRAM and OAUTHBEARER, and explain wrong settings',
+    missingReason: () => findChromium().reason ?? null,
+    run: withClusters(testConnections),
+  },
+]
+
+function withClusters(check: (run: Run, clusters: Clusters) => Promise<void>): Program['run'] {
+  return async (run) => {
     const loupe = await startCluster({
       brokers: 1,
       security: 'sasl_ssl',
       listeners: [{ name: 'OPEN', protocol: 'PLAINTEXT' }],
-      configs: SUPER_USERS,
+      configs: CONFIGS,
     })
     try {
       const folder = path.dirname(loupe.client?.propertiesFile ?? '')
-      const kafka = await startSecuredKafka(run, folder)
-      const differences = await compareAccess(
-        { open: loupe.listeners['OPEN'] ?? '', sasl: loupe.bootstrap },
-        kafka,
-        fs.readFileSync(path.join(folder, 'ca.pem'), 'utf8'),
-      )
-      for (const difference of differences) process.stderr.write(`${difference}\n`)
-      await testConnections(run, kafka, folder)
-      if (differences.length > 0) throw new CheckFailure(`${differences.length} fields differ`)
+      await check(run, { loupe, folder, kafka: await startSecuredKafka(run, folder) })
     } finally {
       await loupe.stop()
     }
-  },
+  }
 }
 
 /** Uses the certificates in `folder`. */
@@ -62,7 +82,7 @@ async function startSecuredKafka(run: Run, folder: string) {
   }
   const open = await startApacheKafka({ ...run, brokers: 1 }, (config) => ({
     ...config,
-    ...SUPER_USERS,
+    ...CONFIGS,
     listeners: `${config['listeners']},SASL_SSL://${sasl},SSL://${ssl}`,
     'listener.security.protocol.map': `${config['listener.security.protocol.map']},SASL_SSL:SASL_SSL,SSL:SSL`,
     'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
@@ -84,52 +104,54 @@ async function startSecuredKafka(run: Run, folder: string) {
   return { open, sasl, ssl, hasKerberos: kerberos !== null }
 }
 
-/** Runs the connection test of the app for each type of connection. */
-async function testConnections(
-  run: Run,
-  kafka: { readonly sasl: string; readonly ssl: string; readonly hasKerberos: boolean },
-  folder: string,
-): Promise<void> {
+async function testConnections(run: Run, { kafka, folder }: Clusters): Promise<void> {
+  await withLoupeClient({ ...run, bootstrap: kafka.open }, async (client) => {
+    await addUser(client)
+    await client.admin.createAcls(
+      [`User:${USER.username}`, 'User:CN=admin'].map((principal) =>
+        aclOf(principal, ['READ', 'TOPIC', 'invoices']),
+      ),
+    )
+    await client.admin.createTopics([{ name: 'invoices', partitionCount: 1, replicationFactor: 1 }])
+    await client.producer().send({ topic: 'invoices', key: null, value: Buffer.from('paid in full') })
+  })
   const token = new UnsecuredJWT().setSubject(USER.username).setIssuedAt().setExpirationTime('1h').encode()
   const port = await freePort()
   const issuer = http.createServer((_, response) =>
     response.end(JSON.stringify({ access_token: token, expires_in: 3_600 })),
   )
   await once(issuer.listen(port, '127.0.0.1'), 'listening')
-  const connections = connectionsIn(fs.mkdtempSync(path.join(run.folder, 'app-')))
-  const failedSteps = async (change: Partial<ConnectionSecurity>, password: string) => {
-    const security: ConnectionSecurity = {
-      ...NO_CONNECTION_SECURITY,
-      protocol: 'SASL_SSL',
-      username: USER.username,
-      trustStore: path.join(folder, 'ca.pem'),
-      ...change,
-    }
-    const input = {
-      bootstrapServers: security.protocol === 'SSL' ? kafka.ssl : kafka.sasl,
-      schemaRegistry: null,
-      security,
-      secrets: { password },
-    }
-    const failed = []
-    for await (const step of connections.service.test(input, { signal: new AbortController().signal }))
-      if (step.outcome === 'failed') failed.push(step)
-    return failed
+  const trust = `ssl.truststore.location=${path.join(folder, 'ca.pem')}`
+  const sasl = (mechanism: string, ...lines: string[]) =>
+    [
+      `bootstrap.servers=${kafka.sasl}`,
+      'security.protocol=SASL_SSL',
+      `sasl.mechanism=${mechanism}`,
+      trust,
+      ...lines,
+    ].join('\n')
+  const login = (module: string) =>
+    `sasl.jaas.config=${MODULES}.${module} required username="${USER.username}" password="${USER.password}";`
+  const properties = {
+    PLAIN: sasl('PLAIN', login('plain.PlainLoginModule')),
+    'SCRAM-SHA-256': sasl('SCRAM-SHA-256', login('scram.ScramLoginModule')),
+    'SCRAM-SHA-512': sasl('SCRAM-SHA-512', login('scram.ScramLoginModule')),
+    OAUTHBEARER: sasl(
+      'OAUTHBEARER',
+      `sasl.oauthbearer.token.endpoint.url=http://127.0.0.1:${port}`,
+      `sasl.jaas.config=${MODULES}.oauthbearer.OAuthBearerLoginModule required clientId="app" clientSecret="secret" extension_pool="one";`,
+    ),
+    'mutual TLS': [
+      `bootstrap.servers=${kafka.ssl}`,
+      'security.protocol=SSL',
+      trust,
+      `ssl.keystore.location=${path.join(folder, 'admin.pem')}`,
+    ].join('\n'),
+    ...(kafka.hasKerberos ? { Kerberos: sasl('GSSAPI') } : {}),
   }
-  const types: readonly Partial<ConnectionSecurity>[] = [
-    { mechanism: 'PLAIN' },
-    { mechanism: 'SCRAM-SHA-256' },
-    { mechanism: 'SCRAM-SHA-512' },
-    { mechanism: 'OAUTHBEARER', tokenUrl: `http://127.0.0.1:${port}` },
-    { protocol: 'SSL', keyStore: path.join(folder, 'admin.pem') },
-    ...(kafka.hasKerberos ? [{ mechanism: 'GSSAPI' } as const] : []),
-  ]
   try {
-    for (const type of types)
-      expectEqual(type.mechanism ?? 'mutual TLS', await failedSteps(type, USER.password), [])
-    expectEqual('a wrong password', (await failedSteps({}, 'wrong'))[0]?.step, 'sasl')
+    await runPageTests(run, 'secured.spec', { LOUPE_KAFKA_PROPERTIES: JSON.stringify(properties) })
   } finally {
     issuer.close()
-    await connections.dispose()
   }
 }

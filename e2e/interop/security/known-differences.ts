@@ -1,0 +1,33 @@
+/** The fields of the access table that differ between Loupe and Apache Kafka, each with the reason. */
+export const KNOWN_DIFFERENCES: readonly (readonly [field: RegExp, reason: string])[] = [
+  [/errorMessage$/, 'Loupe has its own error messages.'],
+  [
+    /\.(clusterId|port|logDir|usableBytes|tokenId|hmac)$/,
+    'Each cluster has its own ids, ports and directories.',
+  ],
+  [
+    /\.((issue|max|last|lastFetch|lastCaughtUp)Timestamp(Ms)?|expiryTimestamp|transactionStartTimeMs)$|^CreateDelegationToken.*expiryTimestampMs$/,
+    'The requests run at different times.',
+  ],
+  [
+    /^DescribeQuorum.*(leaderId|replicaId|nodeId|highWatermark|logEndOffset|observers)/,
+    'In this test, Loupe has a separate controller, and Kafka has a combined node.',
+  ],
+  [
+    /configs\.(confluent|errors\.deadletterqueue)\./,
+    'Loupe has additional topic configs for schema validation and dead-letter queues.',
+  ],
+  [/configs\.max\.decompressed\.message\.bytes\./, 'Loupe does not have this topic config.'],
+  [
+    /min\.insync\.replicas\.configSource$/,
+    'Kafka stores the default value as a config of the cluster. The value is the same.',
+  ],
+  [
+    /^(Add|Remove)RaftVoter v\d, 1 ACLs: \.errorCode$/,
+    'The voters of Loupe cannot change, so it rejects the request before it checks the voter.',
+  ],
+  [
+    /^CreateDelegationToken v\d, 0 ACLs.*[pP]rincipal|^(Renew|Expire)DelegationToken.*expiryTimestampMs$/,
+    'After an error, Loupe returns no principal and no time. Clients read only the error code.',
+  ],
+]

@@ -1,0 +1,48 @@
+/** Each type of connection to a secured Apache Kafka, from the pasted settings to a record. `npm run interop` starts the cluster. */
+import type { Page } from '@playwright/test'
+import { expect, test } from '../fixtures.ts'
+import { saveScreenshot } from '../screens/screenshot.ts'
+import { goTo, waitForLocalCluster } from '../screens/shell.ts'
+
+test.describe.configure({ mode: 'serial' })
+
+/** The text of `client.properties` for each type of connection. */
+const PROPERTIES: Readonly<Record<string, string>> = JSON.parse(process.env['LOUPE_KAFKA_PROPERTIES'] ?? '{}')
+
+/** Returns the result of the connection test. */
+async function paste(page: Page, properties: string) {
+  await page.getByRole('button', { name: /^Connection:/ }).click()
+  await page.getByRole('menuitem', { name: 'Add connection' }).click()
+  await page.getByLabel('Paste any client configuration').fill(properties)
+  return page.getByRole('region', { name: 'Connection test' })
+}
+
+test('explains wrong settings', async ({ loupe: { page } }) => {
+  test.slow()
+  await waitForLocalCluster(page)
+  for (const [type, change, advice] of [
+    ['SCRAM-SHA-512', 'sasl.password=wrong', 'did not accept the credentials'],
+    ['PLAIN', 'security.protocol=PLAINTEXT', 'uses TLS'],
+    ['PLAIN', 'security.protocol=SSL', 'requires a login'],
+    ['PLAIN', 'ssl.truststore.location=', 'does not trust'],
+    ['OAUTHBEARER', 'sasl.oauthbearer.token.endpoint.url=http://127.0.0.1:1', 'Check its URL'],
+    ['mutual TLS', 'ssl.keystore.location=', 'certificate'],
+  ] as const) {
+    await expect(await paste(page, `${PROPERTIES[type]}\n${change}`)).toContainText(advice)
+    await saveScreenshot(page, `kafka-${advice}`)
+    await page.keyboard.press('Escape')
+  }
+})
+
+for (const [type, properties] of Object.entries(PROPERTIES)) {
+  test(`reads a record with ${type}`, async ({ loupe: { page } }) => {
+    await expect(await paste(page, properties)).toContainText('The cluster is reachable')
+    await saveScreenshot(page, `kafka-${type}`)
+    await page.getByRole('textbox', { name: 'Name', exact: true }).fill(type)
+    await page.getByRole('button', { name: 'Save and open' }).click()
+    await expect(page.getByRole('button', { name: `Connection: ${type}` })).toBeVisible()
+    await goTo(page, 'Topics')
+    await page.getByRole('link', { name: 'invoices', exact: true }).click()
+    await expect(page.getByRole('grid', { name: 'Records of invoices' })).toContainText('paid in full')
+  })
+}
