@@ -1,6 +1,6 @@
 /** Measures the rates of clients that try to exceed their quotas. Each rate should be within 10 % of its quota. */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { KafkaClient, startCluster, systemRuntime } from '#broker'
+import { KafkaClient, type Producer, startCluster, systemRuntime } from '#broker'
 import { ClientConnection } from '#broker/net/client-connection'
 import { parseAddress } from '#broker/net/parse-address'
 import { apiVersions } from '#broker/wire/generated/api-versions'
@@ -15,18 +15,24 @@ const RETRY_DELAY_MS = 50
 const VALUE = Buffer.alloc(100_000)
 const TOPIC = { name: 'load', partitionCount: 1, replicationFactor: 1 }
 
+interface Clients {
+  readonly client: KafkaClient
+  readonly producer: Producer
+  readonly bootstrap: string
+}
+
 interface Load {
   readonly key: string
   readonly perSecond: number
   /** Returns how much of the quota the step has used. */
-  readonly step: (client: KafkaClient, bootstrap: string) => Promise<number>
+  readonly step: (clients: Clients) => Promise<number>
 }
 
 const LOADS: readonly Load[] = [
   { key: 'producer_byte_rate', perSecond: 1_000_000, step: produce },
   { key: 'consumer_byte_rate', perSecond: 1_000_000, step: consume },
   { key: 'controller_mutation_rate', perSecond: 4, step: createAndDelete },
-  { key: 'connection_creation_rate', perSecond: 5, step: (_, bootstrap) => connect(bootstrap) },
+  { key: 'connection_creation_rate', perSecond: 5, step: connect },
 ]
 
 export function run(): Promise<readonly Metric[]> {
@@ -40,11 +46,12 @@ async function measure({ key, perSecond, step }: Load): Promise<Metric> {
     clientId: 'bench',
     runtime: systemRuntime,
   })
+  const clients = { client, producer: client.producer(), bootstrap: cluster.bootstrap }
   const rateDuring = async (durationMs: number) => {
     const startMs = performance.now()
     let used = 0
     while (performance.now() - startMs < durationMs) {
-      const amount = await step(client, cluster.bootstrap)
+      const amount = await step(clients)
       if (amount === 0) await sleep(RETRY_DELAY_MS)
       used += amount
     }
@@ -52,7 +59,7 @@ async function measure({ key, perSecond, step }: Load): Promise<Metric> {
   }
   try {
     await client.admin.createTopics([TOPIC])
-    await produce(client)
+    await produce(clients)
     const entityType = key === 'connection_creation_rate' ? 'ip' : 'user'
     await client.admin.alterQuota({ entity: [{ entityType, entityName: null }], key, value: perSecond })
     await rateDuring(WARM_UP_MS)
@@ -67,14 +74,12 @@ async function measure({ key, perSecond, step }: Load): Promise<Metric> {
   }
 }
 
-async function produce(client: KafkaClient): Promise<number> {
-  const producer = client.producer()
+async function produce({ producer }: Clients): Promise<number> {
   await producer.send({ topic: TOPIC.name, key: null, value: VALUE })
-  await producer.close()
   return VALUE.length
 }
 
-async function consume(client: KafkaClient): Promise<number> {
+async function consume({ client }: Clients): Promise<number> {
   const topicId = (await client.metadata({ topics: [TOPIC.name] })).topics.get(TOPIC.name)?.topicId ?? ''
   const partitions = [{ partition: 0, fetchOffset: 0, partitionMaxBytes: VALUE.length }]
   const { responses } = await client.send(
@@ -85,13 +90,13 @@ async function consume(client: KafkaClient): Promise<number> {
   return responses[0]?.partitions[0]?.records?.length ?? 0
 }
 
-async function createAndDelete({ admin }: KafkaClient): Promise<number> {
+async function createAndDelete({ client: { admin } }: Clients): Promise<number> {
   const created = await admin.createTopics([{ ...TOPIC, name: 'temporary' }])
   const deleted = await admin.deleteTopics(['temporary'])
   return [...created, ...deleted].filter(({ error }) => error === null).length
 }
 
-async function connect(bootstrap: string): Promise<number> {
+async function connect({ bootstrap }: Clients): Promise<number> {
   const options = { ...parseAddress(bootstrap), clientId: 'bench', connectTimeoutMs: WINDOW_MS }
   const connection = await ClientConnection.open(systemRuntime, options)
   const sent = connection.send(apiVersions, {}, { version: 0, timeoutMs: WINDOW_MS })

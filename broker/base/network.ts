@@ -111,6 +111,8 @@ export interface ProxyServer {
   readonly port: number
   /** Null for a proxy without authentication. */
   readonly login: { readonly username: string; readonly password: string } | null
+  /** The environment of the program `ssh`, for example SSH_AUTH_SOCK. Worker threads have an empty environment. */
+  readonly environment?: Readonly<Record<string, string | undefined>>
 }
 
 /** The TLS settings of a listening socket. */

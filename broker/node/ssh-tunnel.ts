@@ -28,7 +28,7 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
 
 /** Rejects with the reason of `ssh`. The process ends with the returned stream. */
 export function throughSsh(
-  { host, port, login }: ProxyServer,
+  { host, port, login, environment }: ProxyServer,
   target: { readonly host: string; readonly port: number; readonly timeoutMs: number },
 ): Promise<Duplex> {
   const args = [
@@ -40,7 +40,7 @@ export function throughSsh(
     host,
   ]
   return new Promise((resolve, reject) => {
-    const ssh = spawn('ssh', args, { windowsHide: true })
+    const ssh = spawn('ssh', args, { windowsHide: true, env: environment })
     const fail = (reason: string) => {
       clearTimeout(timer)
       ssh.kill()

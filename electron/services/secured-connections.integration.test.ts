@@ -211,7 +211,7 @@ describe('the connection test', () => {
     const onlyTls = { sasl: null, tls: { trusted: client.authority } }
     expect(
       await detectProtocol({ ...context(), runtime: systemRuntime }, cluster.bootstrap, onlyTls),
-    ).toContain('requires a login with PLAIN or')
+    ).toContain('requires a login (PLAIN, ')
   })
 
   it('ends after the failed authentication, and still tests the registry', async () => {
@@ -409,9 +409,6 @@ it('reaches the brokers through an SSH server, and explains why it cannot', asyn
   const id = await saveAdmin('ssh', { proxy: 'ssh://bastion' })
   await produce(id, 'tunnelled', 'x'.repeat(400_000))
   expect((await recordsOf(id, 'tunnelled').first()).value.sizeBytes).toBe(400_000)
-  expect(
-    await outcomeOf(registryWith({ proxy: 'ssh://bastion' }, { registryPassword: tokenOf('admin') })),
-  ).toBe('ok')
   const plain = await save('ssh without TLS', {
     bootstrapServers: cluster.listeners['OPEN'] ?? '',
     security: { ...NO_CONNECTION_SECURITY, proxy: 'ssh://bastion' },
@@ -436,6 +433,9 @@ it('reaches the brokers through an SSH server, and explains why it cannot', asyn
       detail: expect.stringContaining(reason),
     })
   }
+  const registry = registryWith({ proxy: 'ssh://bastion' }, { registryPassword: tokenOf('admin') })
+  restore() // as in a worker thread, only the settings contain the environment of ssh
+  expect(await outcomeOf(registry)).toBe('ok')
 })
 
 it.each([

@@ -87,14 +87,16 @@ function adminLogin(propertiesFile: string): Pick<ConnectionInput, 'security' | 
   const protocol = SecurityProtocol.parse(
     /^security\.protocol=(\w+)/m.exec(fs.readFileSync(propertiesFile, 'utf8'))?.[1],
   )
+  const [password] = fs.readFileSync(pathOf('passwords'), 'utf8').split('\n')
   return {
     security: {
       ...NO_CONNECTION_SECURITY,
       protocol,
       username: 'admin',
+      registryUsername: 'admin',
       trustStore: pathOf('ca.pem'),
       keyStore: pathOf('admin.pem'),
     },
-    secrets: { password: fs.readFileSync(pathOf('passwords'), 'utf8').split('\n')[0] },
+    secrets: { password, registryPassword: password },
   }
 }

@@ -154,6 +154,7 @@ function proxyOf(
     host: hostname.replace(/^\[|\]$/g, ''),
     port: port === '' && type === 'http' ? 80 : Number(port), // a URL object omits the default port
     login: username === '' ? null : { username: decodeURIComponent(username), password: proxyPassword },
+    ...(type === 'ssh' ? { environment: { ...process.env } } : {}),
   }
 }
 

@@ -37,7 +37,9 @@ export async function runStep(
     const result = await attempt()
     return typeof result === 'string' ? done('ok', result) : done('warning', result.warning)
   } catch (error) {
-    return done('failed', [asSentence(describeError(error)), ADVICE[description.step]].join(' ').trim())
+    const reason = asSentence(describeError(error))
+    const namesSetting = reason.includes('(ssl.')
+    return done('failed', namesSetting ? reason : `${reason} ${ADVICE[description.step]}`.trim())
   }
 }
 
@@ -59,7 +61,7 @@ const ADVICE: Readonly<Record<TestStep['step'], string>> = {
 /** Returns the IP addresses of a `host:port`. */
 export async function resolve(server: string): Promise<string> {
   const addresses = await dns.lookup(parseAddress(server).host, { all: true })
-  return addresses.map(({ address }) => address).join(', ')
+  return `Resolves to ${addresses.map(({ address }) => address).join(', ')}`
 }
 
 /** Opens a connection and closes it. Returns the closed connection. */

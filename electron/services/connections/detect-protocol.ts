@@ -30,7 +30,7 @@ export async function detectProtocol(
   }
   const transport = tls === null ? 'PLAINTEXT' : 'SSL'
   if (sasl === null && mechanisms.length > 0)
-    return `${server} requires a login with ${mechanisms.join(' or ')}. Set “Security” to SASL_${transport}.`
+    return `${server} requires a login (${mechanisms.join(', ')}). Set “Security” to SASL_${transport}.`
   return sasl !== null && mechanisms.length === 0
     ? `${server} does not use SASL. Set “Security” to ${transport}.`
     : null

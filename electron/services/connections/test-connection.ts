@@ -114,7 +114,7 @@ async function* testCluster(context: TestContext, servers: readonly string[]): A
     const described = await runStep(context, { step: 'apiVersions', target }, async () => {
       const cluster = await client.admin.describeCluster(limits)
       brokers = cluster.brokers
-      return `Cluster ${cluster.clusterId ?? 'without an id'}`
+      return `Compatible; cluster ${cluster.clusterId ?? 'without an id'}`
     })
     yield await withProtocolAdvice(context, described)
     if (described.outcome === 'failed') return

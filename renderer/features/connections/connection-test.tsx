@@ -14,7 +14,7 @@ const STEP_LABELS: Readonly<Record<TestStep['step'], string>> = {
   connect: 'TCP',
   tls: 'TLS',
   sasl: 'SASL',
-  apiVersions: 'Cluster',
+  apiVersions: 'API versions',
   metadata: 'Metadata',
   advertised: 'Broker',
   permissions: 'Permissions',
