@@ -59,6 +59,8 @@ test('secures the local cluster, keeps its records, and masks them', { tag: '@el
   await saveScreenshot(page, 'security-masked')
   await button(page, 'Mask sensitive data').click()
   await expect(row).toContainText('DE0212')
+  await goTo(page, 'Schemas')
+  await expect(page.getByRole('main')).toContainText('payments-value')
 })
 
 test('imports ACLs, and shows them in the matrix and on the page of a topic', async ({ loupe: { page } }) => {
@@ -93,8 +95,6 @@ test('imports ACLs, and shows them in the matrix and on the page of a topic', as
   await page.getByRole('tab', { name: 'Lag' }).click()
   await expect(page.getByRole('grid')).toContainText('clicks') // the demo also runs on a secured cluster
   await saveScreenshot(page, 'security-group')
-  await goTo(page, 'Schemas')
-  await expect(page.getByRole('main')).toContainText('payments-value')
 })
 
 test('shows which quota applies to a client', async ({ loupe: { page } }) => {

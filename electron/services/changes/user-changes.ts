@@ -5,7 +5,7 @@ import { kafkaCommand } from '../cluster-access.ts'
 import type { ChangeContext, ChangeHandler } from './change-handler.ts'
 import { readOrExplain } from './read-or-explain.ts'
 
-const NO_UNDO = 'You cannot undo this, because Kafka does not return passwords.'
+const NO_UNDO = 'You cannot undo this.'
 
 const LOST_PASSWORD =
   'Loupe does not save passwords of users on disk. After a restart, enter the password again.'
@@ -20,9 +20,9 @@ export const setPassword: ChangeHandler<Extract<ClusterChange, { type: 'setPassw
         action: exists ? 'Change password' : 'Add user',
         objectName: user,
         property: mechanism,
-        before: mechanismsOf(user).includes(mechanism) ? 'current password' : null,
+        before: mechanismsOf(user).includes(mechanism) ? 'old' : null,
         after: 'new password',
-        consequence: `Clients need this password the next time they connect.${exists ? ` ${NO_UNDO}` : ''}`,
+        consequence: `${exists ? `${NO_UNDO} ` : ''}Clients need this password the next time they connect.`,
         isPermanent: exists,
         command: userCommand(context, user, ['--add-config', `${mechanism}=[password=PASSWORD]`]),
         undo: exists ? null : { type: 'deleteUser', user },
@@ -48,7 +48,7 @@ export const deleteUser: ChangeHandler<Extract<ClusterChange, { type: 'deleteUse
         property: 'passwords',
         before: mechanisms.join(', ') || null,
         after: null,
-        consequence: `Clients of this user cannot connect. Its ACLs and quotas remain. ${NO_UNDO}`,
+        consequence: `${NO_UNDO} Clients of this user cannot connect. Its ACLs and quotas remain.`,
         isPermanent: true,
         command: mechanisms
           .map((mechanism) => userCommand(context, user, ['--delete-config', mechanism]))

@@ -8,6 +8,7 @@ import { errorMessage } from '../../domain/describe-error.tsx'
 import { plural } from '../../lib/format-number.ts'
 import { Button } from '../../ui/button.tsx'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
+import { CopyButton } from '../../ui/copy-button.tsx'
 import { Dialog, DialogProblem } from '../../ui/dialog.tsx'
 import { OpenFileButton } from '../../ui/open-file-button.tsx'
 import { TextField } from '../../ui/text-field.tsx'
@@ -67,8 +68,15 @@ function ExportDialog({ onClose }: { readonly onClose: () => void }) {
   })
   if (write.isSuccess)
     return (
-      <Dialog isOpen title="Connections exported" onClose={onClose}>
-        <TextField label="File" isData isReadOnly value={write.data.filePath} onChange={() => {}} />
+      <Dialog isOpen title="Connections exported" width={640} onClose={onClose}>
+        <TextField
+          label="File"
+          isData
+          isReadOnly
+          value={write.data.filePath}
+          onChange={() => {}}
+          rightSection={<CopyButton isSmall text={write.data.filePath} what="path" />}
+        />
       </Dialog>
     )
   return (
