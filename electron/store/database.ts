@@ -23,6 +23,7 @@ export type SqlRow = Readonly<Record<string, unknown>>
 interface OpenDatabase {
   readonly instance: DuckDB.DuckDBInstance
   readonly connection: DuckDB.DuckDBConnection
+  readonly scanConnection: DuckDB.DuckDBConnection
 }
 
 export interface DatabaseOptions {
@@ -58,18 +59,19 @@ export class Database {
    */
   scan(sql: string, values: readonly SqlValue[] = [], signal?: AbortSignal): Promise<readonly SqlRow[]> {
     const result = this.#lastScan.then(async () => {
-      const connection = await (await this.#open()).instance.connect()
+      const { scanConnection: connection } = await this.#open()
       // DuckDB ignores an interrupt before the query has started, so a listener is not enough.
       const timer = setInterval(() => signal?.aborted && connection.interrupt(), CANCEL_CHECK_MS)
       try {
         signal?.throwIfAborted()
-        return (await connection.runAndReadAll(sql, [...values])).getRowObjects()
+        // Without parameters, DuckDB does not prepare the statement in a separate step.
+        const reader = await connection.runAndReadAll(sql, values.length === 0 ? undefined : [...values])
+        return reader.getRowObjects()
       } catch (error) {
         signal?.throwIfAborted()
         throw error
       } finally {
         clearInterval(timer)
-        connection.closeSync()
       }
     })
     this.#lastScan = result.catch(() => null) // the caller receives the error
@@ -102,6 +104,7 @@ export class Database {
     const openDatabase = await this.#opening?.catch(() => null)
     this.#opening = null
     openDatabase?.connection.closeSync()
+    openDatabase?.scanConnection.closeSync()
     openDatabase?.instance.closeSync()
   }
 
@@ -132,7 +135,7 @@ export class Database {
     try {
       const connection = await instance.connect()
       await connection.run(this.#options.schema)
-      return { instance, connection }
+      return { instance, connection, scanConnection: await instance.connect() }
     } catch (error) {
       instance.closeSync()
       throw error

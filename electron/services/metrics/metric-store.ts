@@ -8,7 +8,7 @@
 import { AppError } from '#contract/errors'
 import { METRICS_INTERVAL_MS, type MetricEvent, type MetricLines, type MetricQuery } from '#contract/metrics'
 import type { ConnectionId } from '#contract/values'
-import type { Database } from '../../store/database.ts'
+import type { Database, SqlRow } from '../../store/database.ts'
 import { definitionOf, isSelected, type Sample, seriesKey } from './sample.ts'
 
 /** `seconds` is the time since the previous sample of the series, or 0 after a gap. */
@@ -67,27 +67,11 @@ export function gridOf({ fromMs, toMs }: Range): Grid {
   }
 }
 
-/** A subquery with the rows from `fromS` until before `toS`. Summaries replace details that are deleted or not needed. */
-function pointsOf({
-  fromS,
-  toS,
-  needsDetails,
-}: {
-  readonly fromS: number
-  readonly toS: number
-  readonly needsDetails: boolean
-}): string {
-  const from = (table: string) => `FROM metric_${table} WHERE time >= ${fromS} AND time < ${toS}`
-  const samples = (table: string) => `SELECT *, value AS low, value AS high ${from(table)}`
-  const summarized = `${samples('samples')} UNION ALL SELECT * ${from('summaries')}`
-  if (!needsDetails) return `(${summarized})`
-  return `(${samples('details')} UNION ALL ${summarized} AND time < (SELECT coalesce(min(time), ${toS}) ${from('details')}))`
-}
-
 export class MetricStore {
   readonly #database: Database
   readonly #limits: typeof LIMITS
   #series: Promise<Map<string, StoredSeries>> | null = null
+  #timeBounds: Promise<readonly SqlRow[]> | null = null
   #nextId = 0
   #lastWrite: Promise<unknown> = Promise.resolve()
 
@@ -153,12 +137,12 @@ export class MetricStore {
     if (ids.length === 0) return { lines: [], lineCount: 0 }
     const { combine, unit } = definitionOf(query.metric)
     const worst = combine === 'min' ? 'min(low)' : 'max(high)'
-    const points = pointsOf({ fromS, toS: fromS + count * stepS, needsDetails: stepS < SUMMARY_S })
+    const points = await this.#points({ fromS, toS: fromS + count * stepS, needsDetails: stepS < SUMMARY_S })
     const rows = await this.#database.scan(
       `WITH buckets AS (
          SELECT series, (time::BIGINT - ${fromS}) // ${stepS} AS index, min(time::BIGINT - seconds) AS since,
            ${unit.endsWith('/s') ? 'round(weighted_avg(value, greatest(seconds, 1)), 3)' : worst} AS value
-         FROM ${points} WHERE series IN (SELECT unnest([${ids.join()}])) GROUP BY ALL
+         FROM ${points} WHERE series IN (${ids.join()}) GROUP BY ALL
        ), points AS MATERIALIZED (
          SELECT ${query.by === 'none' ? "''" : query.by} AS name, index, min(since) AS since, ${combine}(value) AS value
          FROM buckets JOIN metric_series ON id = series GROUP BY ALL
@@ -187,7 +171,7 @@ export class MetricStore {
 
   /** The samples of all series. If there are too many, returns the mean of each step. */
   async samples(connection: ConnectionId, { fromMs, toMs }: Range) {
-    const points = pointsOf({
+    const points = await this.#points({
       fromS: Math.floor(fromMs / 1_000),
       toS: Math.ceil(toMs / 1_000) + 1,
       needsDetails: true,
@@ -241,6 +225,7 @@ export class MetricStore {
         SELECT max(time), max(time) - min(time::BIGINT - seconds), series, round(avg(value), 3), min(value), max(value)
         ${complete} GROUP BY series, time // ${SUMMARY_S} ORDER BY 1, 3`)
       await run(`INSERT INTO metric_details ${complete}`)
+      this.#timeBounds = null
       await run(`DELETE ${complete}`)
       const detailS = Math.max(
         Math.floor((nowS - FULL_DETAIL_S) / SUMMARY_S) * SUMMARY_S,
@@ -254,7 +239,35 @@ export class MetricStore {
         `DELETE FROM metric_series WHERE id NOT IN (SELECT series FROM metric_samples UNION SELECT series FROM metric_summaries)`,
       )
       this.#series = null
+      this.#timeBounds = null
     })
+  }
+
+  /** A subquery with the rows from `fromS` until before `toS`. Summaries replace details that are deleted or not needed. */
+  async #points({
+    fromS,
+    toS,
+    needsDetails,
+  }: {
+    readonly fromS: number
+    readonly toS: number
+    readonly needsDetails: boolean
+  }): Promise<string> {
+    this.#timeBounds ??= this.#database.run(
+      'SELECT (SELECT min(time) FROM metric_details) AS first_detail, (SELECT max(time) FROM metric_summaries) AS last_summary',
+    )
+    const [bounds] = await this.#timeBounds
+    const detailsFromS = needsDetails ? Math.min(toS, Number(bounds?.['first_detail'] ?? toS)) : toS
+    const samples = (table: string) =>
+      `SELECT *, value AS low, value AS high FROM ${table} WHERE time >= ${fromS} AND time < ${toS}`
+    // Planning takes most of the time of a short query, so tables without rows in the range are omitted.
+    const parts = [samples('metric_samples')]
+    if (fromS <= Number(bounds?.['last_summary'] ?? -1)) {
+      if (detailsFromS < toS) parts.push(samples('metric_details'))
+      if (fromS < detailsFromS)
+        parts.push(`FROM metric_summaries WHERE time >= ${fromS} AND time < ${detailsFromS}`)
+    }
+    return `(${parts.join(' UNION ALL ')})`
   }
 
   /** Returns the time from which the rows of a table are within its limit. */
@@ -273,6 +286,7 @@ export class MetricStore {
     const result = this.#lastWrite.then(task)
     this.#lastWrite = result.catch(() => {
       this.#series = null
+      this.#timeBounds = null
     }) // the caller receives the error
     return result
   }

@@ -1,4 +1,4 @@
-import { type PointerEvent, useMemo, useRef, useState } from 'react'
+import { type PointerEvent, useDeferredValue, useMemo, useRef, useState } from 'react'
 import type { AlertRule } from '#contract/metrics'
 import { maximumOf } from '../../ui/charts/axis.ts'
 import { TimeSeriesPlot } from '../../ui/charts/time-series-plot.tsx'
@@ -20,7 +20,10 @@ export function ChartPlot({ chart, board, data, rule }: ChartPlotProps) {
     isProblem,
     definition: { unit, combine },
   } = chart
-  const { range, timeZone } = board
+  const { timeZone } = board
+  // When the range moves with a new sample, the plot waits for its data, so that it renders only once.
+  const hasSameSpan = board.range.toMs - board.range.fromMs === data.range.toMs - data.range.fromMs
+  const range = hasSameSpan ? data.range : board.range
   const top = axisTop(
     Math.max(maximumOf(data.series), unit === '%' && (combine === 'min' || rule !== undefined) ? 100 : 0),
     unit,
@@ -45,9 +48,10 @@ export function ChartPlot({ chart, board, data, rule }: ChartPlotProps) {
       />
     )
   }, [data, isProblem, range, timeZone, top, unit])
+  const deferredPlot = useDeferredValue(plot)
   return (
     <div className="metric-plot" aria-hidden="true">
-      {plot}
+      {deferredPlot}
       {rule !== undefined && rule.threshold > 0 && rule.threshold <= top && (
         <Threshold {...{ chart, board, rule, top }} />
       )}

@@ -1,6 +1,5 @@
-import { type CSSProperties, useRef } from 'react'
+import { type CSSProperties, useRef, useSyncExternalStore } from 'react'
 import { errorMessage } from '../../domain/describe-error.tsx'
-import { useStore } from '../../lib/create-store.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import type { CrosshairStore } from '../../ui/charts/crosshair.tsx'
@@ -99,16 +98,20 @@ function NoSamples({ chart: { definition, item }, board }: Omit<ChartRowProps, '
     : 'No samples in this time range. Loupe takes one every 10 seconds.'
 }
 
-/** The legend. It follows the crosshair, and then shows the values at this time. */
+/** The legend. It moves to the point that is nearest to the crosshair, and shows its values. */
 function Readout({ chart, board, crosshair, data }: ChartRowProps & { readonly data: ChartData }) {
-  const atMs = useStore(crosshair)
-  const index = nearestIndex(data.timesMs, atMs ?? 0)
+  const index = useSyncExternalStore(crosshair.subscribe, () => {
+    const pointedMs = crosshair.get()
+    return pointedMs === null ? -1 : nearestIndex(data.timesMs, pointedMs)
+  })
+  const atMs = data.timesMs[index] ?? null
   const textOf = (value: number | null = null) =>
     value === null ? 'no sample' : formatValue(value, chart.definition.unit)
   const all = data.series.filter(({ isDashed }) => !isDashed)
   // The names and values of six topics do not fit, so the crosshair shows the largest four.
   const largest = all.toSorted((a, b) => (b.values[index] ?? -1) - (a.values[index] ?? -1)).slice(0, 4)
-  const lines = atMs !== null && chart.queries[0]?.by === 'item' ? largest : all
+  const lines =
+    atMs !== null && chart.queries[0]?.by === 'item' ? all.filter((line) => largest.includes(line)) : all
   return (
     <div className="metric-readout">
       <i style={{ flexBasis: `${atMs === null ? 0 : percentOf(atMs, board.range)}%` }} />

@@ -91,7 +91,7 @@ function Cursor({
   return (
     <div
       className="metric-cursor"
-      style={{ left: `${Math.min(at, start)}%`, width: `${Math.abs(at - start)}%` }}
+      style={{ transform: `translateX(${Math.min(at, start)}cqw)`, width: `${Math.abs(at - start)}%` }}
     />
   )
 }

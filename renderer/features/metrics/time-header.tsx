@@ -85,11 +85,15 @@ const EventLabels = memo(function EventLabels({ board }: { readonly board: Board
   const { ref, width } = useElementSize<HTMLDivElement>()
   return (
     <div className="metric-events" ref={ref}>
-      {groupEvents(board, width).map(({ main, all, leftPx, rightPx }) => (
+      {groupEvents(board, width).map(({ main, all, side, leftPx, rightPx }) => (
         <span
           key={main.timeMs}
           data-tone={main.tone}
-          style={{ right: width - rightPx, maxWidth: rightPx - leftPx }}
+          data-side={side}
+          style={{
+            ...(side === 'left' ? { right: width - rightPx } : { left: leftPx }),
+            maxWidth: rightPx - leftPx,
+          }}
           title={all
             .toSorted((a, b) => a.timeMs - b.timeMs)
             .map(({ timeMs, text }) => `${formatMoment(timeMs, board.timeZone)} ${text}`)
@@ -106,6 +110,8 @@ const EventLabels = memo(function EventLabels({ board }: { readonly board: Board
 interface EventGroup {
   readonly main: MetricEvent
   readonly all: MetricEvent[]
+  /** The side of the marker that has the text. */
+  readonly side: string
   readonly leftPx: number
   readonly rightPx: number
 }
@@ -116,11 +122,18 @@ function groupEvents({ events, range }: Board, widthPx: number): readonly EventG
   for (const event of ['bad', 'good', 'neutral'].flatMap((wanted) =>
     events.filter(({ tone }) => tone === wanted),
   )) {
-    const rightPx = (percentOf(event.timeMs, range) * widthPx) / 100
-    const leftPx = rightPx - Math.min(MAX_LABEL_PX, event.text.length * CHAR_PX + LABEL_MARGIN_PX)
-    const near = groups.find((group) => leftPx < group.rightPx && group.leftPx < rightPx)
-    if (near === undefined) groups.push({ main: event, all: [event], leftPx, rightPx })
-    else near.all.push(event)
+    const atPx = (percentOf(event.timeMs, range) * widthPx) / 100
+    const textPx = Math.min(MAX_LABEL_PX, event.text.length * CHAR_PX + LABEL_MARGIN_PX)
+    const place = [
+      { side: 'left', leftPx: atPx - textPx, rightPx: atPx },
+      { side: 'right', leftPx: atPx, rightPx: atPx + textPx },
+    ].find(
+      ({ leftPx, rightPx }) =>
+        rightPx <= widthPx + 1 && groups.every((group) => group.rightPx < leftPx || rightPx < group.leftPx),
+    )
+    const distanceMs = ({ main }: EventGroup) => Math.abs(main.timeMs - event.timeMs)
+    if (place !== undefined) groups.push({ main: event, all: [event], ...place })
+    else groups.toSorted((a, b) => distanceMs(a) - distanceMs(b))[0]?.all.push(event)
   }
   return groups
 }

@@ -1,6 +1,6 @@
 import { brokerColor } from '../../domain/broker-chip.tsx'
 import { brokerIdOf } from '../../navigation/routes.ts'
-import type { Series, TimeSeries } from '../../ui/charts/time-series.ts'
+import type { Series, TimeRange, TimeSeries } from '../../ui/charts/time-series.ts'
 import { type Board, nodeLabel } from './board.ts'
 import type { Chart } from './dashboards.ts'
 import { useMetricsQuery } from './queries.ts'
@@ -14,6 +14,7 @@ export interface ChartData extends TimeSeries {
   readonly series: readonly ChartLine[]
   /** The current value of each query. */
   readonly current: readonly (number | null)[]
+  readonly range: TimeRange
   readonly hiddenCount: number
 }
 
@@ -54,6 +55,7 @@ export function useChartData(chart: Chart, { range, refreshedAtMs, compareMs }: 
           }),
         )
       return {
+        range,
         timesMs,
         series: [
           ...linesOf(results),
