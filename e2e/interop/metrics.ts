@@ -11,11 +11,15 @@ import { prometheusRules, promqlOf } from '../../electron/services/metrics/promq
 import { sourcesOf } from '../../electron/services/metrics/scrape.ts'
 import { freePort, startApacheKafka } from './apache-kafka.ts'
 import { expectEqual } from './checks.ts'
+import { MONITORED_METRICS, REMOVED_METRICS } from './monitored-metrics.ts'
 import type { Program, Run } from './program.ts'
 import { javaCommand } from './toolchains.ts'
 
 /** The values of these properties depend on the node and on the load. */
 const VARIABLE_KEYS = new Set(['id', 'topic', 'partition', 'version', 'error', 'logDirectory', 'clientId'])
+
+/** The name of an MBean, followed by its attributes. */
+type MBean = readonly string[]
 
 const MBeans = z.object({ value: z.record(z.string(), z.record(z.string(), z.unknown())) })
 const QueryResult = z.object({ data: z.object({ result: z.array(z.unknown()) }) })
@@ -27,7 +31,7 @@ export const metricsPrograms: readonly Program[] = [
     package: 'kafka',
     limitMs: 420_000,
     checks:
-      'each MBean and attribute of Loupe exists in Apache Kafka; the telemetry of the Java producer appears',
+      'each MBean and attribute of Loupe exists in Apache Kafka; Loupe has each monitored metric of Kafka; the telemetry of the Java producer appears',
     run: compareMBeans,
   },
   {
@@ -51,12 +55,12 @@ async function loadLoupe({ cluster, bootstrap, commands }: Run): Promise<readonl
 }
 
 async function compareMBeans(run: Run): Promise<void> {
-  const own = new Set<string>()
+  const ownMBeans: MBean[] = []
   for (const url of await loadLoupe(run)) {
-    const { value } = MBeans.parse(await (await fetch(`${url}/jolokia/read/kafka.*:*`)).json())
-    for (const [name, attributes] of Object.entries(value))
-      for (const key of keysOf([name, ...Object.keys(attributes)])) own.add(key)
+    const { value } = MBeans.parse(await (await fetch(`${url}/jolokia/read/*:*`)).json())
+    for (const [name, attributes] of Object.entries(value)) ownMBeans.push([name, ...Object.keys(attributes)])
   }
+  const own = new Set(ownMBeans.flatMap(keysOf).filter((key) => key.startsWith('kafka.')))
   const port = await freePort()
   const jmx = [`port=${port}`, 'host=127.0.0.1', 'authenticate=false', 'ssl=false'].map(
     (option) => `-Dcom.sun.management.jmxremote.${option}`,
@@ -65,15 +69,41 @@ async function compareMBeans(run: Run): Promise<void> {
     JAVA_TOOL_OPTIONS: `${jmx.join(' ')} -Djava.rmi.server.hostname=127.0.0.1`,
   })
   const output = await run.commands.run(javaCommand('MetricsLoad', [bootstrap, String(port)]))
-  const kafka = new Set(output.split('\n').flatMap((line) => keysOf(line.split('\t'))))
+  const kafkaMBeans = output.split('\n').map((line) => line.split('\t'))
+  const kafka = new Set(kafkaMBeans.flatMap(keysOf))
   const unknown = [...own].filter((key) => !kafka.has(key))
   run.commands.log(
     `\n${own.size} attributes compared\n${unknown.map((key) => `only in Loupe: ${key}\n`).join('')}`,
   )
+  checkCoverage(run, { own: attributesByMetric(ownMBeans), kafka: attributesByMetric(kafkaMBeans) })
   expectEqual('attributes that Apache Kafka does not have', unknown, [])
 }
 
-function keysOf([text = '', ...attributes]: readonly string[]): string[] {
+function checkCoverage(
+  { brokers }: Run,
+  { own, kafka }: Readonly<Record<'own' | 'kafka', ReadonlyMap<string, readonly string[]>>>,
+): void {
+  const absent = MONITORED_METRICS.filter((metric) => !kafka.has(metric))
+  const missing = MONITORED_METRICS.filter((metric) =>
+    kafka.get(metric)?.some((attribute) => !own.get(metric)?.includes(attribute)),
+  )
+  const needsFollowers = brokers === 1 ? ['FetcherLagMetrics ConsumerLag'] : []
+  expectEqual('monitored metrics that Kafka does not have', absent, [...needsFollowers, ...REMOVED_METRICS])
+  expectEqual('monitored metrics with an attribute that Loupe does not have', missing, [])
+}
+
+/** The keys have the form of `MONITORED_METRICS`. */
+function attributesByMetric(mbeans: readonly MBean[]): ReadonlyMap<string, readonly string[]> {
+  const metrics = new Map<string, readonly string[]>()
+  for (const [text = '', ...attributes] of mbeans) {
+    const { type, name, delayedOperation } = parseObjectName(text)?.properties ?? {}
+    metrics.set(`${type} ${delayedOperation ?? name}`, attributes)
+    for (const attribute of attributes) metrics.set(`${type} ${attribute}`, [attribute])
+  }
+  return metrics
+}
+
+function keysOf([text = '', ...attributes]: MBean): string[] {
   const name = parseObjectName(text)
   if (name === null) return []
   // Kafka creates the meters of an API with its first request.
