@@ -1,6 +1,7 @@
 /** Measures the CPU time that a broker spends on metrics, and compares its percentiles with those of a client. */
 
 import { spawnSync } from 'node:child_process'
+import { randomInt } from 'node:crypto'
 import fs from 'node:fs'
 import { type Profiler, Session } from 'node:inspector'
 import os from 'node:os'
@@ -8,6 +9,7 @@ import path from 'node:path'
 import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
 import { ManualClock } from '#broker/base/clock'
 import { silentLogger } from '#broker/base/logger'
+import { fetch as fetchApi } from '#broker/wire/generated/fetch'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { createFileCipher } from '../electron/platform/headless/file-cipher.ts'
 import { Collector } from '../electron/services/metrics/collector.ts'
@@ -38,7 +40,11 @@ export async function run(): Promise<readonly Metric[] | null> {
   const folder = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
   const cluster = await startCluster({ brokers: 1, combined: true, configs: RETENTION })
   try {
-    const metrics = [...(await comparePercentiles(cluster)), await measureSampling(cluster, folder)]
+    const metrics = [
+      ...(await comparePercentiles(cluster)),
+      ...(await compareSampledPercentiles(cluster)),
+      await measureSampling(cluster, folder),
+    ]
     for (const { name, count, settings } of LOADS) {
       const { file } = writeRecordFile(folder, 1_000, count)
       const load = async () => {
@@ -75,16 +81,55 @@ async function comparePercentiles({ bootstrap, supervisor }: RunningCluster): Pr
   }
   supervisor.slowDisk(1, 0)
   await client.close()
+  return percentileRatios(supervisor, 'Produce', durationsMs)
+}
+
+/** Sends about 300 long polls per second with different waits, so that the broker times only some of them. */
+async function compareSampledPercentiles({ bootstrap, supervisor }: RunningCluster): Promise<Metric[]> {
+  const durationsMs: number[] = []
+  const endMs = performance.now() + 20_000
+  const poll = async () => {
+    const client = new KafkaClient({
+      bootstrapServers: [bootstrap],
+      clientId: 'bench',
+      runtime: systemRuntime,
+    })
+    const topicId = (await client.metadata()).topics.get('load')?.topicId ?? ''
+    const topics = [
+      { topic: 'load', topicId, partitions: [{ partition: 0, fetchOffset: 100, partitionMaxBytes: 1 }] },
+    ]
+    while (performance.now() < endMs) {
+      const startedAtMs = performance.now()
+      await client.send(fetchApi, { maxWaitMs: randomInt(50, 250), minBytes: 1, topics }, { broker: 1 })
+      durationsMs.push(performance.now() - startedAtMs)
+    }
+    await client.close()
+  }
+  await Promise.all(Array.from({ length: 45 }, poll))
+  return percentileRatios(supervisor, 'FetchConsumer', durationsMs)
+}
+
+async function percentileRatios(
+  { brokers }: RunningCluster['supervisor'],
+  api: string,
+  durationsMs: readonly number[],
+): Promise<Metric[]> {
   const response = await fetch(
-    `${supervisor.brokers[0]?.metricsUrl}/jolokia/read/kafka.network:type=RequestMetrics,name=TotalTimeMs,request=Produce`,
+    `${brokers[0]?.metricsUrl}/jolokia/read/kafka.network:type=RequestMetrics,name=TotalTimeMs,request=${api}`,
   )
   const { value }: { readonly value: Record<string, number> } = Object(await response.json())
-  durationsMs.sort((a, b) => a - b)
-  return [50, 75, 95, 99].map((rank) => ({
-    metric: `produce time p${rank}, broker ÷ client`,
+  const sorted = durationsMs.toSorted((a, b) => a - b)
+  const ratio = (attribute: string, expected = Number.NaN): Metric => ({
+    metric: `${api} time, ${attribute}, broker ÷ client`,
     unit: '×',
-    value: Number(value[`${rank}thPercentile`]) / Number(durationsMs[rank - 1]),
-  }))
+    value: Number(value[attribute]) / expected,
+  })
+  return [
+    ratio('Count', sorted.length),
+    ...[50, 95, 99].map((rank) =>
+      ratio(`${rank}thPercentile`, sorted[Math.ceil((rank * sorted.length) / 100) - 1]),
+    ),
+  ]
 }
 
 /** The CPU time of the app and the node together, as a rate for one sample every 10 seconds. */

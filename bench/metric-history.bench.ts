@@ -10,7 +10,7 @@ import { CHROMIUM_FLAGS, findChromium } from '../scripts/test-tools.ts'
 import { fillMetrics } from './fill-metrics.ts'
 import type { Metric } from './metric.ts'
 
-const FRAME_COUNT = 240
+const FRAME_COUNT = 720
 
 export async function run(): Promise<readonly Metric[] | null> {
   const executablePath = findChromium().path
@@ -63,7 +63,7 @@ async function measurePage(page: Page): Promise<Metric[]> {
     const overlay = document.querySelector('.metric-overlay')
     const startMs = performance.now()
     for (let frame = 0; frame < ${FRAME_COUNT}; frame += 1) {
-      overlay.dispatchEvent(new PointerEvent('pointermove', { bubbles: true, clientX: 460 + 3 * frame }))
+      overlay.dispatchEvent(new PointerEvent('pointermove', { bubbles: true, clientX: 460 + 3 * (frame % 240) }))
       await new Promise(requestAnimationFrame)
     }
     return performance.now() - startMs
