@@ -3,11 +3,12 @@
  * the token of this start. The response has one line of JSON for each `TerminalOutput`.
  */
 import { randomBytes } from 'node:crypto'
-import http from 'node:http'
+import type http from 'node:http'
 import { describeError, type Logger } from '#broker/base/logger'
 import { HttpError } from '#broker/http/http-error'
 import type { HttpRequest } from '#broker/http/http-request'
 import { openHttpServer } from '#broker/http/http-server'
+import { nodeHttp } from '#broker/http/node-http'
 import type { CallContext } from '#contract/define'
 import { AppError } from '#contract/errors'
 import { type RunTerminalQuery, TerminalOutput, TerminalQuery } from './terminal-query.ts'
@@ -39,7 +40,7 @@ export async function* runInApp(
   { port, token, signal }: CallContext & { readonly port: number; readonly token: string },
 ): AsyncGenerator<TerminalOutput> {
   const headers = { authorization: `Bearer ${token}` }
-  const request = http.request({
+  const request = nodeHttp.request({
     host: '127.0.0.1',
     port,
     path: PATH,
