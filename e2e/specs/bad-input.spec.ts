@@ -32,6 +32,19 @@ test('shows the bytes of a value that is not valid UTF-8', async ({ loupe: { pag
   await expect(inspectorOf(page)).toContainText('The bytes are not valid UTF-8.')
 })
 
+test('shows the first records of a topic that was empty', async ({ loupe: { page } }) => {
+  await goTo(page, 'Local cluster')
+  await withKafkaClient(await bootstrapOf(page), async (client) => {
+    await createTopic(client, { name: 'e2e.empty', values: [] })
+    await goToAddress(page, '#/c/local/topics/e2e.empty')
+    await expect(page.getByText('No records yet')).toBeVisible()
+    const producer = client.producer()
+    await producer.send({ topic: 'e2e.empty', key: null, value: Buffer.from('first record') })
+    await producer.close()
+  })
+  await expect(gridOf(page, 'e2e.empty')).toContainText('first record')
+})
+
 test('opens a value of 8 MiB', async ({ loupe: { page } }) => {
   const value = Buffer.from(`{"first":1,"padding":"${'x'.repeat(8 * MIB)}","last":"end of the value"}`)
   await goTo(page, 'Local cluster')

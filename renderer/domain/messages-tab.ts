@@ -1,12 +1,12 @@
 import { createContext, type FunctionComponent, useContext } from 'react'
-import type { TopicTabProps } from '../navigation/feature.ts'
+import type { MessagesTabProps } from '../navigation/feature.ts'
 
 /**
  * Provides the Messages tab to the page of a topic. A context is necessary because features must not import each
  * other.
  */
-export const MessagesTabContext = createContext<FunctionComponent<TopicTabProps> | null>(null)
+export const MessagesTabContext = createContext<FunctionComponent<MessagesTabProps> | null>(null)
 
-export function useMessagesTab(): FunctionComponent<TopicTabProps> | null {
+export function useMessagesTab(): FunctionComponent<MessagesTabProps> | null {
   return useContext(MessagesTabContext)
 }

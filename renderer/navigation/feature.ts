@@ -70,6 +70,11 @@ export interface TopicTabProps {
   readonly partitionCount: number
 }
 
+export interface MessagesTabProps extends TopicTabProps {
+  /** The sum of the end offsets of all partitions. It increases when the topic receives records. */
+  readonly endOffsetSum: number
+}
+
 export interface OffsetResetProps {
   readonly groupId: string
 }
@@ -78,7 +83,7 @@ export interface Feature {
   readonly pages: readonly FeaturePage[]
   readonly navItem?: NavItem
   /** The Messages tab on the page of a topic. At most one feature provides this tab. */
-  readonly MessagesTab?: FunctionComponent<TopicTabProps>
+  readonly MessagesTab?: FunctionComponent<MessagesTabProps>
   /** The offset reset on the page of a group. At most one feature provides this view. */
   readonly OffsetReset?: FunctionComponent<OffsetResetProps>
   /** A React hook that runs while the command palette is open. */

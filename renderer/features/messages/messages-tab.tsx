@@ -6,7 +6,7 @@ import type { Condition } from '../../domain/record-filter/condition.ts'
 import { useSettings } from '../../domain/settings-context.tsx'
 import { useMaskingKey } from '../../domain/use-masking.ts'
 import { formatDateTime } from '../../lib/format-time.ts'
-import type { TopicTabProps } from '../../navigation/feature.ts'
+import type { MessagesTabProps, TopicTabProps } from '../../navigation/feature.ts'
 import { useSearchState } from '../../navigation/navigation.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
 import type { DataTableHandle } from '../../ui/data-table/data-table.tsx'
@@ -33,7 +33,7 @@ import './messages.css'
 const Search = z.object({ produce: z.boolean().catch(false) })
 
 /** The message browser of a topic, with the producer below it. */
-export function MessagesTab(props: TopicTabProps) {
+export function MessagesTab(props: MessagesTabProps) {
   const { topic, partitionCount } = props
   const [{ produce }, setSearch] = useSearchState(Search)
   const messages = useMessages(props)

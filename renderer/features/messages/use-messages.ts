@@ -1,13 +1,13 @@
 /** The view of the current tab, its scan, and its histogram. */
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { useCallback, useEffect, useMemo } from 'react'
+import { useCallback, useEffect, useMemo, useRef } from 'react'
 import { type Histogram, MAX_KEY_SAMPLES, type PayloadFormat, type ScanInput } from '#contract/messages'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { connectionKey } from '../../domain/queries.ts'
 import { useSettings } from '../../domain/settings-context.tsx'
 import { nowMs } from '../../lib/now.ts'
-import type { TopicTabProps } from '../../navigation/feature.ts'
+import type { MessagesTabProps } from '../../navigation/feature.ts'
 import { useCurrentPage, useSearchState } from '../../navigation/navigation.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
 import { keepTabOpen } from '../../navigation/tab-store.ts'
@@ -27,7 +27,7 @@ export interface Messages extends TopicFormats {
   readonly histogram: Histogram | null
 }
 
-export function useMessages({ topic, partitionCount }: TopicTabProps): Messages {
+export function useMessages({ topic, partitionCount, endOffsetSum }: MessagesTabProps): Messages {
   const connectionId = useConnectionId()
   const { path } = useCurrentPage()
   const { settings } = useSettings()
@@ -61,6 +61,8 @@ export function useMessages({ topic, partitionCount }: TopicTabProps): Messages 
   const scan = useScan(useMemo(() => (isWaiting || !request.isReady ? null : request), [isWaiting, request]))
   const histogram = useHistogram(request.isReady ? request.input : null, refreshCount)
   const { state: scanState } = scan
+  const refresh = useCallback(() => setRefreshCount(refreshCount + 1), [refreshCount, setRefreshCount])
+  useFirstRecords(scan, endOffsetSum, refresh)
   return {
     view,
     change: useCallback(
@@ -73,12 +75,24 @@ export function useMessages({ topic, partitionCount }: TopicTabProps): Messages 
       [view, setView, path, scanState],
     ),
     scan,
-    refresh: useCallback(() => setRefreshCount(refreshCount + 1), [refreshCount, setRefreshCount]),
+    refresh,
     problem: request.isReady ? null : request.problem,
     histogram,
     formats,
     setFormats,
   }
+}
+
+/** Repeats a scan that found the topic empty, when the topic has received records. */
+function useFirstRecords({ state, model, input }: Scan, endOffsetSum: number, refresh: () => void): void {
+  const checkedSum = useRef(0)
+  const isWholeTopic = input?.from.type === 'earliest' && input.to.type === 'latest'
+  const isEmpty = isWholeTopic && state === 'ended' && model.end === 'end' && model.scannedRecords === 0
+  useEffect(() => {
+    if (!isEmpty || endOffsetSum === checkedSum.current) return
+    checkedSum.current = endOffsetSum
+    refresh()
+  }, [isEmpty, endOffsetSum, refresh])
 }
 
 /** Opens the view of a link and removes the parameters from the address. Returns true until this is done. */

@@ -149,7 +149,12 @@ function TabContent({
   switch (tab) {
     case 'messages':
       return MessagesTab === null || detail === undefined ? null : (
-        <MessagesTab key={maskingKey} topic={name} partitionCount={detail.partitions.length} />
+        <MessagesTab
+          key={maskingKey}
+          topic={name}
+          partitionCount={detail.partitions.length}
+          endOffsetSum={detail.partitions.reduce((sum, { endOffset }) => sum + (endOffset ?? 0), 0)}
+        />
       )
     case 'partitions':
       return <PartitionsTab detail={detail} />
