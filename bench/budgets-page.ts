@@ -11,7 +11,7 @@ const SECTIONS = {
   scan: {
     title: 'Search through records of 1 KiB',
     conditions:
-      'The rates are records per second of CPU time of the searching thread. A search must decompress the records, and a fetch does not. So the table also compares the search with a fetch that decompresses the records.',
+      'The rates are records per second of elapsed time, with the broker on the same machine. A search must decompress the records, and a fetch does not. So the table also compares the search with a fetch that decompresses the records.',
   },
 } as const
 

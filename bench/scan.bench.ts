@@ -20,7 +20,7 @@ const MIB = 1_048_576
 const RECORD_BYTES = 1_024
 const RECORD_COUNT = 100_000
 const PARTITION_COUNT = 4
-const ROUNDS = 3
+const ROUNDS = 7
 const COMPRESSIONS = ['none', 'lz4'] as const
 
 /** Returns null if kcat is not installed. */
@@ -51,8 +51,8 @@ export async function run(): Promise<readonly Metric[] | null> {
 }
 
 /**
- * Runs the tasks in turns and compares the median CPU time of this thread. The CPU time hardly depends on the load of the
- * machine. It does not include the broker.
+ * Runs the tasks in turns and compares their median times. The elapsed time needs an idle machine. The CPU time of this
+ * thread depends less on the load, and does not include the broker.
  */
 async function compareSearches(client: KafkaClient, topic: string, records: string): Promise<Metric[]> {
   const tasks = {
@@ -64,7 +64,7 @@ async function compareSearches(client: KafkaClient, topic: string, records: stri
     search: () => scanAll(client, topic, { filters: [searchFilter('not there')], predicate: '' }),
     condition: () => scanAll(client, topic, { filters: [], predicate: 'value.customer === "absent"' }),
   }
-  const seconds = await medianCpuSeconds(tasks)
+  const { seconds, cpuSeconds } = await medianTimes(tasks)
   return [
     { metric: `Fetch, ${records}`, unit: 'records/s', value: RECORD_COUNT / seconds.fetch },
     { metric: `Text search, ${records}`, unit: 'records/s', value: RECORD_COUNT / seconds.search },
@@ -80,6 +80,11 @@ async function compareSearches(client: KafkaClient, topic: string, records: stri
       value: seconds.decompression / seconds.search,
     },
     {
+      metric: `Text search, ${records}: CPU time relative to the fetch`,
+      unit: '×',
+      value: cpuSeconds.search / cpuSeconds.fetch,
+    },
+    {
       metric: `JavaScript condition, ${records}`,
       unit: 'records/s',
       value: RECORD_COUNT / seconds.condition,
@@ -88,22 +93,32 @@ async function compareSearches(client: KafkaClient, topic: string, records: stri
   ]
 }
 
-async function medianCpuSeconds<Name extends string>(
+async function medianTimes<Name extends string>(
   tasks: Readonly<Record<Name, () => Promise<void>>>,
-): Promise<Record<Name, number>> {
+): Promise<Record<'seconds' | 'cpuSeconds', Record<Name, number>>> {
   const names = Object.keys(tasks) as Name[] // the keys of `tasks`
-  const durations = new Map(names.map((name) => [name, [] as number[]]))
+  const runs: { name: Name; seconds: number; cpuSeconds: number }[] = []
   for (let round = 0; round < ROUNDS; round += 1) {
     for (const name of names) {
+      const startedAt = performance.now()
       const previousUsage = process.threadCpuUsage()
       await tasks[name]()
       const { user, system } = process.threadCpuUsage(previousUsage)
-      durations.get(name)?.push((user + system) / 1_000_000)
+      runs.push({
+        name,
+        seconds: (performance.now() - startedAt) / 1_000,
+        cpuSeconds: (user + system) / 1_000_000,
+      })
     }
   }
-  const medianOf = (name: Name) =>
-    durations.get(name)?.toSorted((left, right) => left - right)[Math.floor(ROUNDS / 2)]
-  return Object.fromEntries(names.map((name) => [name, medianOf(name)])) as Record<Name, number> // one entry for each name
+  const mediansOf = (time: 'seconds' | 'cpuSeconds') => {
+    const entries = names.map((name) => {
+      const times = runs.filter((taskRun) => taskRun.name === name).map((taskRun) => taskRun[time])
+      return [name, times.toSorted((left, right) => left - right)[Math.floor(ROUNDS / 2)]]
+    })
+    return Object.fromEntries(entries) as Record<Name, number> // one entry for each name
+  }
+  return { seconds: mediansOf('seconds'), cpuSeconds: mediansOf('cpuSeconds') }
 }
 
 /** Creates JSON records that can be compressed to about half of their size. */

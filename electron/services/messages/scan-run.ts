@@ -166,6 +166,15 @@ export class ScanRun {
   }
 
   /**
+   * Starts the next fetches of a search, so that the brokers work while the scan tests records. Returns false for a scan
+   * without conditions, which usually needs only its first response.
+   */
+  fetchAhead(): boolean {
+    if (this.#matcher.isFiltering) this.#reader.advance()
+    return this.#matcher.isFiltering
+  }
+
+  /**
    * Sends the due fetches, and decodes records for a few milliseconds. Returns true if fetched records remain to be
    * decoded.
    */

@@ -75,6 +75,7 @@ async function* readRows(options: ScanOptions, parts: ScanParts): AsyncGenerator
   let rowsAtMs = Number.NEGATIVE_INFINITY
   let progressAtMs = Number.NEGATIVE_INFINITY
   while (!signal.aborted) {
+    if (run.fetchAhead()) await nextTurn() // sends the requests
     const hasMore = run.advance()
     const isLast = !run.isReading // checked before the rows are taken, so that the last rows are returned
     const nowMs = clock.monotonicMs()
@@ -97,8 +98,9 @@ async function* readRows(options: ScanOptions, parts: ScanParts): AsyncGenerator
     if (isOver) return
     if (hasMore || isLast) await nextTurn()
     else {
+      const rowsDueMs = rowsAtMs + ROWS_INTERVAL_MS
       const nextMs = Math.min(
-        Math.max(rowsAtMs + ROWS_INTERVAL_MS, nowMs),
+        rowsDueMs > nowMs ? rowsDueMs : Number.POSITIVE_INFINITY,
         progressAtMs + PROGRESS_INTERVAL_MS,
       )
       await changes.wait(clock, Math.max(1, nextMs - nowMs), signal).catch(() => {}) // the loop checks the signal
