@@ -11,7 +11,7 @@ import { type Browser, chromium, type Page } from 'playwright'
 import { KafkaClient, systemRuntime } from '#broker'
 import { bootstrapOf } from '../e2e/screens/local-cluster.ts'
 import { registerSchema, registryUrlOf, writeSubjects } from '../e2e/screens/schema-registry.ts'
-import { goTo, goToAddress, waitForLocalCluster } from '../e2e/screens/shell.ts'
+import { goToAddress, waitForLocalCluster } from '../e2e/screens/shell.ts'
 import { CHROMIUM_FLAGS, findChromium, findKcat } from '../scripts/test-tools.ts'
 import type { Metric } from './metric.ts'
 import { fillCluster, LARGE_VALUE_TOPIC, LONG_TOPIC, LONG_TOPIC_RECORDS } from './scale-fixture.ts'
@@ -82,25 +82,17 @@ async function measureSubjects(page: Page, bootstrap: string): Promise<Metric> {
     ),
   )
   await registerSchema(registry, 'last', schemaOf(0)) // waits until the registry has read all subjects
-  const value = await measureMs(async () => {
-    await goTo(page, 'Schemas')
-    await page.getByRole('grid').getByRole('row').nth(10).waitFor()
-  })
-  await goTo(page, 'Settings') // so that the next measurement does not find these rows
+  const value = await measureOpening(page, 'schemas', 'Schemas')
   return { metric: 'List of 5,000 subjects: first rows', unit: 'ms', value, budget: 1_000 }
 }
 
 async function measureLists(page: Page): Promise<readonly Metric[]> {
   const metrics: Metric[] = []
-  for (const [name, text] of [
-    ['Topics', 'topic-9876'],
-    ['Consumer groups', 'scale-group-9876'],
+  for (const [name, address, text] of [
+    ['Topics', 'topics', 'topic-9876'],
+    ['Consumer groups', 'groups', 'scale-group-9876'],
   ] as const) {
-    const rows = page.getByRole('grid').getByRole('row')
-    const listMs = await measureMs(async () => {
-      await goTo(page, name)
-      await rows.nth(10).waitFor()
-    })
+    const listMs = await measureOpening(page, address, name)
     const framesPerSecond = await scrollGrid(page)
     await page.keyboard.press('/')
     const filterMs = await measureTyping(page, text, 'grid')
@@ -134,11 +126,7 @@ async function measureLists(page: Page): Promise<readonly Metric[]> {
 }
 
 async function measureRecords(page: Page): Promise<readonly Metric[]> {
-  const grid = page.getByRole('grid', { name: `Records of ${LONG_TOPIC}` })
-  const openMs = await measureMs(async () => {
-    await goToAddress(page, `#/c/local/topics/${LONG_TOPIC}`)
-    await grid.getByRole('row').nth(10).waitFor()
-  })
+  const openMs = await measureOpening(page, `topics/${LONG_TOPIC}`, `Records of ${LONG_TOPIC}`)
   const scroll = await scrollGrid(page)
   await page.keyboard.press('/')
   await page.keyboard.insertText('not in any record')
@@ -168,7 +156,7 @@ async function measureLargeValue(page: Page): Promise<readonly Metric[]> {
   const frames = await watchFrames(page)
   const openMs = await measureMs(async () => {
     await row.click()
-    await page.getByRole('complementary', { name: 'Inspector' }).getByText(/sku-0/).first().waitFor()
+    await page.waitForFunction(() => document.querySelector('.payload-line')?.textContent.includes('sku-0'))
   })
   // The whole value has arrived when the record can be edited.
   await page.locator('button[aria-disabled="false"]', { hasText: 'Edit as new' }).waitFor()
@@ -223,6 +211,17 @@ async function heapAfterCollection(page: Page): Promise<number> {
   return usedSize
 }
 
+/** Opens a page of the local cluster. Returns the time until the frame in which its grid has rows. */
+function measureOpening(page: Page, address: string, gridName: string): Promise<number> {
+  return measureMs(async () => {
+    await goToAddress(page, `#/c/local/${address}`)
+    await page.waitForFunction(
+      (name) => document.querySelector(`[role="grid"][aria-label="${name}"] [aria-rowindex="11"]`) !== null,
+      gridName,
+    )
+  })
+}
+
 async function measureMs(task: () => Promise<void>): Promise<number> {
   const startedAt = performance.now()
   await task()
@@ -234,24 +233,25 @@ async function measureMs(task: () => Promise<void>): Promise<number> {
  * delay of the test driver.
  */
 async function measureTyping(page: Page, text: string, role: 'grid' | 'listbox'): Promise<number> {
-  const shownMs = page.evaluate(
-    ([searched, listRole]) =>
-      new Promise<number>((resolve) => {
-        const onInput = () => {
-          const startedAt = performance.now()
-          const check = (): void => {
-            const list = document.querySelector(`[role="${listRole}"]`)
-            if (list?.textContent.includes(searched) === true) resolve(performance.now() - startedAt)
-            else requestAnimationFrame(check)
-          }
-          requestAnimationFrame(check)
+  const measurement = await page.evaluateHandle(
+    ([searched, listRole]) => {
+      const result = { shownMs: 0 }
+      const onInput = () => {
+        const startedAt = performance.now()
+        const check = (): void => {
+          const list = document.querySelector(`[role="${listRole}"]`)
+          if (list?.textContent.includes(searched) === true) result.shownMs = performance.now() - startedAt
+          else requestAnimationFrame(check)
         }
-        window.addEventListener('input', onInput, { once: true, capture: true })
-      }),
+        requestAnimationFrame(check)
+      }
+      window.addEventListener('input', onInput, { once: true, capture: true })
+      return result
+    },
     [text, role] as const,
   )
   await page.keyboard.insertText(text)
-  return shownMs
+  return (await page.waitForFunction(({ shownMs }) => shownMs, measurement)).jsonValue()
 }
 
 /** Scrolls the grid with the wheel, and returns the frames per second. */

@@ -29,6 +29,7 @@ export interface MetadataQuery {
 interface CachedTopic {
   readonly metadata: TopicMetadata
   readonly cachedAtMs: number
+  readonly generation: number
 }
 
 /** Caches brokers, topics and leaders of one cluster. */
@@ -88,12 +89,6 @@ export class MetadataCache {
     this.#generation += 1
     this.#cluster = { ...this.#cluster, controllerId: UNKNOWN_CONTROLLER }
     this.#allTopicsAtMs = null
-    this.#topics = new Map(
-      [...this.#topics].map(([name, { metadata }]) => [
-        name,
-        { metadata, cachedAtMs: Number.NEGATIVE_INFINITY },
-      ]),
-    )
   }
 
   /** Adds a broker from another response, for example a coordinator. */
@@ -111,7 +106,7 @@ export class MetadataCache {
     }
     for (const name of query.topics ?? []) {
       const entry = this.#topics.get(name)
-      if (entry === undefined || entry.cachedAtMs <= oldestMs) return null
+      if (entry?.generation !== this.#generation || entry.cachedAtMs <= oldestMs) return null
       topics.set(name, entry.metadata)
     }
     if (this.#cluster.brokers.length === 0) return null
@@ -122,14 +117,14 @@ export class MetadataCache {
     const response = clusterOf(await this.#send(query))
     const { topics, ...cluster } = response
     this.#cluster = cluster
-    const cachedAtMs = generation === this.#generation ? this.#clock.monotonicMs() : Number.NEGATIVE_INFINITY
+    const cachedAtMs = this.#clock.monotonicMs()
     if (query.topics === undefined) {
       this.#topics = new Map()
       this.#allTopicsAtMs = generation === this.#generation ? cachedAtMs : null
     }
     for (const [name, metadata] of topics) {
       this.#topics.delete(name)
-      if (metadata.error === null) this.#topics.set(name, { metadata, cachedAtMs })
+      if (metadata.error === null) this.#topics.set(name, { metadata, cachedAtMs, generation })
     }
     for (const name of this.#topics.keys()) {
       if (this.#topics.size <= MAX_CACHED_TOPICS) break

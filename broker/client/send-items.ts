@@ -58,7 +58,8 @@ async function attemptAll<Item, Value>(
   const byBroker = new Map<number, Item[]>()
   for (const [item, target] of await work.route(items)) {
     if (target instanceof KafkaError) outcomes.set(item, target)
-    else byBroker.set(target, [...(byBroker.get(target) ?? []), item])
+    else if (byBroker.has(target)) byBroker.get(target)?.push(item)
+    else byBroker.set(target, [item])
   }
   await Promise.all(
     [...byBroker].map(async ([brokerId, group]) => {

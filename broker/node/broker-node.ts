@@ -311,6 +311,10 @@ class BrokerNode implements RunningNode {
     await this.#resources.dispose()
   }
 
+  recordsIn(): number {
+    return this.#replicas.recordsIn
+  }
+
   metricsSnapshot() {
     let partitionCount = 0
     let leaderCount = 0

@@ -38,6 +38,7 @@ export async function startCombinedNode(
     return {
       port: broker.port,
       listenerPorts: broker.listenerPorts,
+      recordsIn: () => broker.recordsIn(),
       metricsSnapshot: () => ({
         ...broker.metricsSnapshot(),
         leadership: controller.metricsSnapshot().leadership,

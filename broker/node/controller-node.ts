@@ -183,6 +183,7 @@ async function open(
     port,
     listenerPorts: {},
     stop: () => resources.dispose(),
+    recordsIn: () => 0,
     metricsSnapshot: () => ({
       diskBytes: log.sizeBytes,
       partitionCount: 1,

@@ -3,7 +3,7 @@ import { performance } from 'node:perf_hooks'
 import type { Clock } from '../base/clock.ts'
 import { SECOND_MS } from '../base/units.ts'
 import type { NodeMetrics } from '../cluster/control-messages.ts'
-import type { MetricsSnapshot } from './node-options.ts'
+import type { RunningNode } from './node-options.ts'
 
 const INTERVAL_MS = SECOND_MS
 
@@ -16,19 +16,19 @@ const MAX_COUNTS = 8
 /** Calls `report` once per second; returns a function that stops it. */
 export function reportMetrics(
   clock: Clock,
-  metricsSnapshot: () => MetricsSnapshot,
+  node: RunningNode,
   report: (metrics: NodeMetrics) => void,
 ): () => void {
-  let before = metricsSnapshot()
+  let before = node.metricsSnapshot()
   let beforeMs = clock.monotonicMs()
   let loop = performance.eventLoopUtilization()
   let recordCounts: NodeMetrics['recordCounts'] = []
   const stopCounts = clock.every(COUNT_INTERVAL_MS, () => {
-    const count = { atMs: clock.nowMs(), total: metricsSnapshot().recordsIn }
+    const count = { atMs: clock.nowMs(), total: node.recordsIn() }
     recordCounts = [...recordCounts, count].slice(-MAX_COUNTS)
   })
   const stopReports = clock.every(INTERVAL_MS, () => {
-    const now = metricsSnapshot()
+    const now = node.metricsSnapshot()
     const nowMs = clock.monotonicMs()
     const seconds = Math.max(0.001, (nowMs - beforeMs) / SECOND_MS)
     const memory = process.memoryUsage()

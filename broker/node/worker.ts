@@ -131,9 +131,7 @@ async function start(message: StartMessage): Promise<void> {
   const durationMs = Math.round(systemClock.monotonicMs() - startedAtMs)
   logger.info('serving', { port: node.port, durationMs })
   send({ type: 'ready', port: node.port, listenerPorts: node.listenerPorts, metricsPort, durationMs })
-  stopMetrics = reportMetrics(systemClock, node.metricsSnapshot.bind(node), (metrics) =>
-    send({ type: 'metrics', metrics }),
-  )
+  stopMetrics = reportMetrics(systemClock, node, (metrics) => send({ type: 'metrics', metrics }))
 }
 
 async function stop({ isControllerUp }: StopMessage): Promise<void> {

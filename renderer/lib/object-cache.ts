@@ -13,6 +13,7 @@ export function createObjectCache<T extends object>(): (key: object, next: T) =>
   }
 }
 
-function hasSameProperties(left: object, right: object): boolean {
-  return Object.entries(right).every(([name, value]) => Object.is(Reflect.get(left, name), value))
+function hasSameProperties<T extends object>(left: T, right: T): boolean {
+  for (const name in right) if (!Object.is(left[name], right[name])) return false
+  return true
 }

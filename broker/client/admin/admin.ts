@@ -114,7 +114,11 @@ export interface Admin {
     queries: readonly OffsetQuery[],
     options?: CallOptions & { readonly isolation?: Isolation },
   ): Promise<readonly OffsetResult[]>
-  describeLogDirs(brokerIds: readonly number[], options?: CallOptions): Promise<readonly BrokerLogDirs[]>
+  /** Returns the sizes of the replicas of `partitions` on each broker. Default: all partitions. */
+  describeLogDirs(
+    brokerIds: readonly number[],
+    options?: CallOptions & { readonly partitions?: readonly TopicPartition[] },
+  ): Promise<readonly BrokerLogDirs[]>
   listGroups(options?: CallOptions): Promise<GroupListing>
   /**
    * Describes classic, consumer and share groups. A group that the broker lists but cannot describe has the

@@ -68,7 +68,8 @@ export function createAdmin(core: ClientCore): Admin {
         scope: core.scope(options),
         isolation: options?.isolation ?? 'readUncommitted',
       }),
-    describeLogDirs: (brokerIds, options) => describeLogDirs(core, brokerIds, core.scope(options)),
+    describeLogDirs: (brokerIds, options) =>
+      describeLogDirs(core, { brokerIds, partitions: options?.partitions ?? null }, core.scope(options)),
     listGroups: (options) => listGroups(core, core.scope(options)),
     describeGroups: (groupIds, options) => describeGroups(core, groupIds, core.scope(options)),
     listGroupOffsets: (groupIds, options) => listGroupOffsets(core, groupIds, core.scope(options)),

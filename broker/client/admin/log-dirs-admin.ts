@@ -5,22 +5,33 @@ import {
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { CallScope } from '../call-scope.ts'
 import type { ClientCore } from '../client-core.ts'
+import type { TopicPartition } from '../client-types.ts'
 import { errorOf } from '../failures.ts'
-import { sendItems } from '../send-items.ts'
+import { groupByTopic, sendItems } from '../send-items.ts'
 import type { BrokerLogDirs } from './admin.ts'
 
-/** Sizes of all replicas on each broker, in the requested order. */
+/** Sizes of the replicas on each broker, in the requested order. If `partitions` is null, returns all replicas. */
 export async function describeLogDirs(
   core: ClientCore,
-  brokerIds: readonly number[],
+  {
+    brokerIds,
+    partitions,
+  }: { readonly brokerIds: readonly number[]; readonly partitions: readonly TopicPartition[] | null },
   scope: CallScope,
 ): Promise<BrokerLogDirs[]> {
+  const topics =
+    partitions === null
+      ? null
+      : groupByTopic(partitions).map(([topic, items]) => ({
+          topic,
+          partitions: items.map(({ partition }) => partition),
+        }))
   const outcomes = await sendItems<number, BrokerLogDirs>(core, scope, {
     items: brokerIds,
     work: {
       route: (items) => Promise.resolve(new Map(items.map((brokerId) => [brokerId, brokerId]))),
       call: async (brokerId) => {
-        const response = await core.request(describeLogDirsApi, () => ({ topics: null }), {
+        const response = await core.request(describeLogDirsApi, () => ({ topics }), {
           broker: brokerId,
           scope,
         })

@@ -249,10 +249,11 @@ export class HistoryStore {
         time,
         connectionId,
       ])
-      for (const groupId of changed.keys()) {
+      if (changed.size > 0) {
         await this.#database.run(
-          'UPDATE history_members SET is_open = false WHERE is_open AND connection = $1 AND consumer_group = $2',
-          [connectionId, groupId],
+          `UPDATE history_members SET is_open = false
+           WHERE is_open AND connection = $1 AND consumer_group IN (SELECT unnest($2::JSON::VARCHAR[]))`,
+          [connectionId, JSON.stringify([...changed.keys()])],
         )
       }
     }

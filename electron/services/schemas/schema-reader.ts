@@ -4,8 +4,7 @@ import { assert } from '#broker/base/assert'
 import type { ImplementsArea } from '#contract/define'
 import { AppError } from '#contract/errors'
 import type { ClusterAddress } from '../cluster-access.ts'
-import { RegistryClient } from '../registry-client.ts'
-import { type RegisteredVersion, RegistryReader } from '../registry-reader.ts'
+import type { RegisteredVersion, RegistryReader } from '../registry-reader.ts'
 import { createSchemaCache } from '../schema-decoders.ts'
 import { type CheckedVersion, checkLevels } from './check-draft.ts'
 import { ImpactCounter } from './draft-impact.ts'
@@ -13,14 +12,12 @@ import { compareFields, listFields } from './fields/compare-fields.ts'
 import { describeInvalid } from './locate-problem.ts'
 import { parseSchema, type ResolvedSchema } from './parse-schema.ts'
 import { readImpact, readSampleValues } from './read-records.ts'
+import { createReaderCache } from './reader-cache.ts'
 import { schemaFromValues } from './sample-schema.ts'
 import type { SchemaCall, schemasContract } from './schemas-contract.ts'
 import { searchSubjects } from './search-subjects.ts'
 import { readDetails, topicsBySubject } from './subject-details.ts'
 import { readUsage } from './subject-usage.ts'
-
-/** Maximum number of registries with cached schemas. The least recently used registry is removed first. */
-const MAX_REGISTRIES = 16
 
 type SchemaReader = ImplementsArea<typeof schemasContract.schemas>
 type Check = Awaited<ReturnType<SchemaReader['check']>>
@@ -29,14 +26,6 @@ export function createSchemaReader(clientFor: (address: ClusterAddress) => Kafka
   const readerFor = createReaderCache()
   const decodersFor = createSchemaCache(systemRuntime.clock)
   return {
-    list: async ({ input, ...address }, { signal }) => {
-      const reader = readerFor(address)
-      const [subjects, compatibility] = await Promise.all([
-        reader.subjects({ withDeleted: input.withDeleted, signal }),
-        reader.defaultLevel(signal),
-      ])
-      return { subjects, compatibility, url: address.schemaRegistry?.url ?? '' }
-    },
     details: async ({ input, ...address }, { signal }) => {
       const reader = readerFor(address)
       const topicsOf = await topicsBySubject(clientFor(address), input.subjects, signal)
@@ -85,27 +74,6 @@ export function createSchemaReader(clientFor: (address: ClusterAddress) => Kafka
       const text = schemaFromValues(values, { name: input.topic, type: input.type })
       return { type: input.type, text, references: [] }
     },
-  }
-}
-
-/** Returns the same reader for the same registry. @throws AppError unsupported without a registry. */
-function createReaderCache(): (address: Pick<ClusterAddress, 'schemaRegistry'>) => RegistryReader {
-  const readers = new Map<string, RegistryReader>()
-  return ({ schemaRegistry }) => {
-    if (schemaRegistry === null)
-      throw new AppError(
-        'unsupported',
-        'This connection has no schema registry. Add its URL to the connection.',
-      )
-    const key = JSON.stringify(schemaRegistry)
-    const reader =
-      readers.get(key) ??
-      new RegistryReader(new RegistryClient(schemaRegistry), () => systemRuntime.clock.nowMs())
-    readers.delete(key)
-    readers.set(key, reader)
-    const [oldest] = readers.keys()
-    if (readers.size > MAX_REGISTRIES && oldest !== undefined) readers.delete(oldest)
-    return reader
   }
 }
 

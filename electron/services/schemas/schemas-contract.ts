@@ -17,11 +17,10 @@ export interface SchemaCall<Name extends Method> extends ClusterAddress {
 }
 
 const inputOf = <Name extends Method>(_name: Name) => z.custom<SchemaCall<Name>>()
-const { list, details, search, versions, compare, usage, check, impact, sample } = schemas
+const { details, search, versions, compare, usage, check, impact, sample } = schemas
 
 export const schemasContract = {
   schemas: {
-    list: query({ ...list, input: inputOf('list') }),
     details: query({ ...details, input: inputOf('details') }),
     search: query({ ...search, input: inputOf('search') }),
     versions: query({ ...versions, input: inputOf('versions') }),

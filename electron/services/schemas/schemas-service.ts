@@ -2,10 +2,12 @@
  * Area `schemas`. A worker thread does the work: large schemas take seconds to compare and would otherwise block the
  * app.
  */
+
 import type { AppServices } from '#contract'
 import type { ConnectionId } from '#contract/values'
 import type { ClusterAccess } from '../cluster-access.ts'
 import type { ServiceThread } from '../service-thread.ts'
+import { createReaderCache } from './reader-cache.ts'
 import type { schemasContract } from './schemas-contract.ts'
 
 type Schemas = AppServices['schemas']
@@ -19,8 +21,18 @@ export function createSchemasService(
     input,
   })
   const client = async () => (await thread.client()).schemas
+  const readerFor = createReaderCache()
   return {
-    list: async (input, context) => (await client()).list(call(input), context),
+    // The list parses no schemas, so it does not wait for the thread to start.
+    list: async ({ connectionId, withDeleted }, { signal }) => {
+      const address = access.address(connectionId)
+      const reader = readerFor(address)
+      const [subjects, compatibility] = await Promise.all([
+        reader.subjects({ withDeleted, signal }),
+        reader.defaultLevel(signal),
+      ])
+      return { subjects, compatibility, url: address.schemaRegistry?.url ?? '' }
+    },
     details: async (input, context) => (await client()).details(call(input), context),
     search: async (input, context) => (await client()).search(call(input), context),
     versions: async (input, context) => (await client()).versions(call(input), context),

@@ -96,7 +96,7 @@ export async function readTopicStats(
       known.map(({ name }) => ({ type: 'topic' as const, name, keys: WANTED_CONFIGS })),
       { signal },
     ),
-    client.admin.describeLogDirs(brokerIds, limits),
+    client.admin.describeLogDirs(brokerIds, { ...limits, partitions: partitionsWithLeader }),
     client.admin.describeProducers(partitionsWithLeader, limits),
   ])
   const transactional = topicsWithTransactions(producers)

@@ -170,7 +170,7 @@ async function readTopic(client: KafkaClient, name: string, signal: AbortSignal)
     client.admin.listOffsets(at(LATEST), options),
     client.admin.describeLogDirs(
       metadata.brokers.map(({ brokerId }) => brokerId),
-      options,
+      { ...options, partitions: topic.partitions.map(({ partition }) => ({ topic: name, partition })) },
     ),
     client.admin.describeConfigs([{ type: 'topic', name, keys: ['cleanup.policy'] }], options),
   ])

@@ -194,7 +194,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
           onSort={memory.setSort}
           onResize={(columnId, width) => memory.setLayout((current) => withWidth(current, columnId, width))}
           selectAll={
-            selection === undefined ? null : <SelectAll selection={selection} keys={sorted.map(rowKey)} />
+            selection === undefined ? null : <SelectAll selection={selection} rows={sorted} rowKey={rowKey} />
           }
           onContextMenu={(event) => {
             event.preventDefault()

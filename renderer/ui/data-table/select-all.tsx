@@ -1,21 +1,28 @@
+import { useMemo } from 'react'
 import { RowCheckbox } from './row-checkbox.tsx'
 import type { Selection } from './use-grid-rows.ts'
 
 /** The header check box that selects all rows. */
-export function SelectAll({
+export function SelectAll<Row>({
   selection,
-  keys,
+  rows,
+  rowKey,
 }: {
   readonly selection: Selection
-  readonly keys: readonly string[]
+  readonly rows: readonly Row[]
+  readonly rowKey: (row: Row) => string
 }) {
-  const count = keys.filter((key) => selection.selected.has(key)).length
+  const { selected } = selection
+  const count = useMemo(
+    () => (selected.size === 0 ? 0 : rows.filter((row) => selected.has(rowKey(row))).length),
+    [selected, rows, rowKey],
+  )
   return (
     <RowCheckbox
-      isChecked={keys.length > 0 && count === keys.length}
-      isIndeterminate={count > 0 && count < keys.length}
+      isChecked={rows.length > 0 && count === rows.length}
+      isIndeterminate={count > 0 && count < rows.length}
       label="Select all rows"
-      onChange={(isChecked) => selection.onChange(new Set(isChecked ? keys : []))}
+      onChange={(isChecked) => selection.onChange(new Set(isChecked ? rows.map(rowKey) : []))}
     />
   )
 }

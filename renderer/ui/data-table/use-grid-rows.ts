@@ -89,7 +89,7 @@ export function useGridRows<Row>(options: GridRowsOptions<Row>) {
   }
 }
 
-const VISIBLE_ROWS_DELAY_MS = 80
+const VISIBLE_ROWS_DELAY_MS = 150
 
 /** Calls `onVisibleRows` with the visible rows and a few rows around them when scrolling has stopped. */
 export function useVisibleRows<Row>(

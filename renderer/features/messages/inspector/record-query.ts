@@ -56,6 +56,7 @@ function joinParts({ sizeBytes, schema }: Payload, parts: readonly ValuePart[]):
     kind: first?.kind ?? 'binary',
     undecodedReason: first?.undecodedReason ?? null,
     text: first === undefined || first.text === null ? null : parts.map(({ text }) => text).join(''),
-    base64: parts.map(({ base64 }) => base64).join(''),
+    // Unlike `join`, `+` does not copy the parts until the text is used.
+    base64: parts.reduce((text, { base64 }) => text + base64, ''),
   }
 }

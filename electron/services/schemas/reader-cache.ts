@@ -1,0 +1,29 @@
+import { systemRuntime } from '#broker'
+import { AppError } from '#contract/errors'
+import type { ClusterAddress } from '../cluster-access.ts'
+import { RegistryClient } from '../registry-client.ts'
+import { RegistryReader } from '../registry-reader.ts'
+
+/** Maximum number of registries with cached schemas. The least recently used registry is removed first. */
+const MAX_REGISTRIES = 16
+
+/** Keeps one reader per registry. The returned function throws AppError unsupported if there is no registry. */
+export function createReaderCache(): (address: Pick<ClusterAddress, 'schemaRegistry'>) => RegistryReader {
+  const readers = new Map<string, RegistryReader>()
+  return ({ schemaRegistry }) => {
+    if (schemaRegistry === null)
+      throw new AppError(
+        'unsupported',
+        'This connection has no schema registry. Add its URL to the connection.',
+      )
+    const key = JSON.stringify(schemaRegistry)
+    const reader =
+      readers.get(key) ??
+      new RegistryReader(new RegistryClient(schemaRegistry), () => systemRuntime.clock.nowMs())
+    readers.delete(key)
+    readers.set(key, reader)
+    const [oldest] = readers.keys()
+    if (readers.size > MAX_REGISTRIES && oldest !== undefined) readers.delete(oldest)
+    return reader
+  }
+}
