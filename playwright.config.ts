@@ -2,10 +2,7 @@ import { defineConfig } from '@playwright/test'
 import { PATIENCE_MS, scaledMs } from './broker/testing/time-limits.ts'
 
 /** Tests with the tag `@electron`, and all tests of these files. */
-const MAIN_JOURNEYS = [
-  /@electron/,
-  /(main-tasks|messages|offset-reset|connections|restored-state|staged-changes)\.spec/,
-]
+const MAIN_JOURNEYS = [/@electron/, /(main-tasks|restored-state)\.spec/]
 
 /** End-to-end tests of the app, over HTTP in Chromium and in Electron. */
 export default defineConfig({

@@ -49,6 +49,8 @@ export function runCommand(
     shell: process.platform === 'win32' && !isNode,
     detached: HAS_PROCESS_GROUPS,
     env: {
+      // Without this cache, each broker of each test compiles the TypeScript sources again.
+      NODE_COMPILE_CACHE: path.join(root, 'node_modules', '.cache', 'node'),
       ...process.env,
       PATH: `${path.dirname(process.execPath)}${path.delimiter}${bin}${path.delimiter}${process.env['PATH'] ?? ''}`,
       ...env,

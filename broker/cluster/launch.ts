@@ -41,8 +41,7 @@ export function launchThread(entry: WorkerEntry | URL, options: LaunchOptions): 
             maxOldGenerationSizeMb: MAX_HEAP_MIB,
             maxYoungGenerationSizeMb: MAX_YOUNG_HEAP_MIB,
           },
-    // The environment variables of this process must not affect a worker.
-    env: {},
+    env: workerEnvironment(),
     execArgv: [],
   })
 }
@@ -51,7 +50,7 @@ export function launchThread(entry: WorkerEntry | URL, options: LaunchOptions): 
 export function launchProcess(entry: WorkerEntry, { name }: { readonly name: string }): ChildProcess {
   return fork(fileURLToPath(urlOf(entry)), [name], {
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],
-    env: requiredOnWindows(process.env),
+    env: workerEnvironment(),
     execArgv: [
       `--max-old-space-size=${MAX_HEAP_MIB}`,
       `--max-semi-space-size=${MAX_YOUNG_HEAP_MIB / SEMI_SPACES}`,
@@ -63,7 +62,14 @@ function urlOf(entry: WorkerEntry): URL {
   return new URL(IS_SOURCE ? `../../${workerEntries[entry]}` : `./${entry}.js`, import.meta.url)
 }
 
-/** Windows cannot open a socket without this variable. */
-function requiredOnWindows({ SystemRoot }: NodeJS.ProcessEnv): NodeJS.ProcessEnv {
-  return SystemRoot === undefined ? {} : { SystemRoot }
+/**
+ * Workers inherit only two environment variables. Windows needs `SystemRoot` to open a socket. With
+ * `NODE_COMPILE_CACHE`, a worker reuses the modules that earlier workers compiled.
+ */
+function workerEnvironment(): NodeJS.ProcessEnv {
+  const { SystemRoot, NODE_COMPILE_CACHE } = process.env
+  return {
+    ...(SystemRoot === undefined ? {} : { SystemRoot }),
+    ...(NODE_COMPILE_CACHE === undefined ? {} : { NODE_COMPILE_CACHE }),
+  }
 }

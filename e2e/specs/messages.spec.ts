@@ -18,7 +18,7 @@ const chipOf = (page: Page, name: string | RegExp) =>
   page.locator('.filter-field').getByRole('button', { name })
 const countOf = (page: Page) => page.getByRole('region', { name: 'Progress' }).getByRole('status')
 
-test('finds a message with only the keyboard', async ({ loupe }) => {
+test('finds a message with only the keyboard', { tag: '@electron' }, async ({ loupe }) => {
   const { page } = loupe
   await waitForLocalCluster(page)
   await expect(page.getByText('127.0.0.1:').first()).toBeVisible()
@@ -266,7 +266,7 @@ test('decodes keys with the selected format, also after a reload', async ({ loup
   await expect(grid).toContainText('c-')
 })
 
-test('exports a topic to a file', async ({ loupe }) => {
+test('exports a topic to a file', { tag: '@electron' }, async ({ loupe }) => {
   const { page, dataDirectory } = loupe
   await goToAddress(page, '#/c/local/topics/customers')
   await expect(gridOf(page, 'customers')).toContainText('c-')

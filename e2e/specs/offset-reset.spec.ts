@@ -166,7 +166,7 @@ test('creates a group at chosen offsets, and undo removes them', async ({ loupe 
   expect(await committedOf(kafka, 'replica-of-audit')).toEqual([])
 })
 
-test('applies the plan after the last member has left', async ({ loupe }) => {
+test('applies the plan after the last member has left', { tag: '@electron' }, async ({ loupe }) => {
   const { page } = loupe
   const kafka = await clientOf(loupe)
   const consumer = kafka.consumer({ groupId: 'live', autoOffsetReset: 'earliest' })
@@ -211,7 +211,7 @@ test('does not apply an invalid value, and does not undo later commits', async (
   expect(await committedOf(kafka, 'careful')).toContain('5 checkpoint 0')
 })
 
-test('resets a group with the keyboard alone', async ({ loupe }) => {
+test('resets a group with the keyboard alone', { tag: '@electron' }, async ({ loupe }) => {
   const { page } = loupe
   const kafka = await clientOf(loupe)
   await commit(kafka, 'nightly-report', 12)

@@ -38,18 +38,18 @@ test('waits for demo data', async ({ loupe }) => {
   await loupe.page.waitForTimeout(6_000) // the page needs two samples for a rate, and committed offsets for a group
 })
 
-for (const theme of ['light', 'dark'] as const) {
-  for (const [name, address, landmark] of SCREENS) {
-    test(`the screen ${name} has no serious accessibility violation in the ${theme} theme`, async ({
-      loupe,
-    }) => {
-      const { page } = loupe
+for (const [name, address, landmark] of SCREENS) {
+  test(`the screen ${name} has no serious accessibility violation in either theme`, async ({
+    loupe: { page },
+  }) => {
+    await goToAddress(page, address)
+    await expect(page.getByText(landmark).first()).toBeVisible()
+    await page.waitForTimeout(700) // the values of visible rows are loaded after the rows
+    for (const theme of ['light', 'dark'] as const) {
       await page.emulateMedia({ colorScheme: theme, reducedMotion: 'reduce' })
-      await goToAddress(page, address)
-      await expect(page.getByText(landmark).first()).toBeVisible()
-      await page.waitForTimeout(700) // the values of visible rows are loaded after the rows
+      await expect(page.locator('html')).toHaveAttribute('data-mantine-color-scheme', theme)
       await saveScreenshot(page, `${name}-${theme}`)
       await expectAccessible(page)
-    })
-  }
+    }
+  })
 }
