@@ -111,7 +111,7 @@ export interface ProxyServer {
   readonly port: number
   /** Null for a proxy without authentication. */
   readonly login: { readonly username: string; readonly password: string } | null
-  /** The environment of the program `ssh`, for example SSH_AUTH_SOCK. Worker threads have an empty environment. */
+  /** The environment of the program `ssh`, for example SSH_AUTH_SOCK. Worker threads do not inherit it. */
   readonly environment?: Readonly<Record<string, string | undefined>>
 }
 

@@ -16,8 +16,12 @@ const MAX_HEAP_MIB = 512
  */
 const MAX_YOUNG_HEAP_MIB = 12
 
-/** The SQL engine reads whole topics. With the limits above, V8 runs a full collection after every few fetched megabytes. */
-const SQL_HEAP = { maxOldGenerationSizeMb: 2_048, maxYoungGenerationSizeMb: 96 }
+const DEFAULT_HEAP = { maxOldGenerationSizeMb: MAX_HEAP_MIB, maxYoungGenerationSizeMb: MAX_YOUNG_HEAP_MIB }
+
+/** Workers that read whole topics. With the default limits, V8 runs a full collection every few megabytes. */
+const LARGE_HEAPS: ReadonlyMap<WorkerEntry | URL, typeof DEFAULT_HEAP> = new Map([
+  ['sql-engine', { maxOldGenerationSizeMb: 2_048, maxYoungGenerationSizeMb: 96 }],
+])
 
 /** V8's young generation consists of three semi-spaces. */
 const SEMI_SPACES = 3
@@ -34,13 +38,7 @@ export interface LaunchOptions extends Pick<WorkerOptions, 'workerData' | 'trans
 export function launchThread(entry: WorkerEntry | URL, options: LaunchOptions): Worker {
   return new Worker(entry instanceof URL ? entry : urlOf(entry), {
     ...options,
-    resourceLimits:
-      entry === 'sql-engine'
-        ? SQL_HEAP
-        : {
-            maxOldGenerationSizeMb: MAX_HEAP_MIB,
-            maxYoungGenerationSizeMb: MAX_YOUNG_HEAP_MIB,
-          },
+    resourceLimits: LARGE_HEAPS.get(entry) ?? DEFAULT_HEAP,
     env: workerEnvironment(),
     execArgv: [],
   })

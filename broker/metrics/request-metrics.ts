@@ -7,7 +7,7 @@ import { Histogram } from './histogram.ts'
 import type { MBeanRegistry } from './mbean-registry.ts'
 import { Meter } from './meter.ts'
 
-/** Up to this rate, every request of an API is timed. Above it, about this number of requests per second are. */
+/** Approximate maximum number of timed requests per second for each API. */
 const TIMED_PER_SECOND = 50
 
 /** Steps of the golden ratio select requests evenly, even if the load has a repeating pattern. */

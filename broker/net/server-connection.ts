@@ -98,7 +98,7 @@ export class ServerConnection {
   #isClosed = false
   /** True when the connection is closing: it starts no further requests. */
   #isEnding = false
-  /** Set while the client is throttled. Only the timer ends this state, because it can fire before the clock shows its time. */
+  /** Set while the client is throttled. A timer can fire early, so this state does not depend on the clock. */
   #cancelMute: (() => void) | null = null
   readonly #overflow: Frame[] = []
 

@@ -58,7 +58,7 @@ export interface RunningNode {
   readonly port: number
   /** The ports of a broker by listener name. */
   readonly listenerPorts: Readonly<Record<string, number>>
-  /** Returns the records that the node has received since its start. Unlike a snapshot, it visits no partitions. */
+  /** Returns the number of records received since the start. This is much cheaper than `metricsSnapshot`. */
   recordsIn(): number
   metricsSnapshot(): MetricsSnapshot
   /** Stops the node cleanly. If the controller is up, a broker first transfers its leadership to other replicas. */

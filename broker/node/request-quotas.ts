@@ -77,7 +77,7 @@ export class RequestQuotas {
     ) {
       throw new KafkaError('THROTTLING_QUOTA_EXCEEDED', 'The quota controller_mutation_rate is exceeded')
     }
-    // After the request, the image no longer shows how many partitions it has deleted or added.
+    // Counts the partitions before the request changes the metadata.
     const partitionCount = strictVersion === undefined ? 0 : partitionCountOf(measured, this.#image)
     const startedMs = this.#clock.monotonicMs()
     let busyMs = 0

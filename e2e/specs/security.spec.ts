@@ -212,6 +212,9 @@ test('keeps secrets out of the files and the page', async ({
       .map((file) => path.basename(file))
       .sort(),
   ).toEqual(['client.properties', 'kcat.conf', 'passwords'])
+  const kcatFile = path.join(path.dirname(passwordFile), 'kcat.conf')
+  expect(fs.readFileSync(kcatFile, 'utf8')).toContain('security.protocol=SASL_SSL')
+  if (process.platform !== 'win32') expect(fs.statSync(kcatFile).mode & 0o077).toBe(0)
   // The reload removes the passwords that this test has typed. The services must not send them back.
   await page.reload()
   await button(page, 'Edit Shop').click()

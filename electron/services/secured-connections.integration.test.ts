@@ -124,9 +124,11 @@ describe('a connection to a secured cluster', () => {
       secrets: { password: client.password },
     })
     const profiles = await connections.service.list({}, context())
-    expect(profiles.find((profile) => profile.id === id)).toMatchObject({
-      savedSecrets: expect.arrayContaining(['password', 'proxyPassword', 'registryPassword']),
-    })
+    expect(profiles.find((profile) => profile.id === id)?.savedSecrets?.toSorted()).toEqual([
+      'password',
+      'proxyPassword',
+      'registryPassword',
+    ])
     expect(JSON.stringify(profiles)).not.toContain(client.password)
     for (const name of fs.readdirSync(dataDirectory)) {
       expect(fs.readFileSync(file(name), 'utf8'), name).not.toContain(client.password)

@@ -23,7 +23,7 @@ export function PasswordDialog({ user, users, onClose }: PasswordDialogProps) {
   const title = user === null ? 'Add user' : 'Change password'
   const isTaken = user === null && users.some((existing) => existing.name === name)
   const missing = name === '' ? 'Enter a name.' : password === '' ? 'Enter a password.' : null
-  const problem = isTaken ? `${name} exists already. Select “Change password” in its menu.` : missing
+  const problem = isTaken ? `${name} already exists. Select “Change password” in its menu.` : missing
   return (
     <ChangeDialog
       title={title}

@@ -83,7 +83,7 @@ export function useMessages({ topic, partitionCount, endOffsetSum }: MessagesTab
   }
 }
 
-/** Repeats a scan that found the topic empty, when the topic has received records. */
+/** Refreshes an empty result when the topic receives records. */
 function useFirstRecords({ state, model, input }: Scan, endOffsetSum: number, refresh: () => void): void {
   const checkedSum = useRef(0)
   const isWholeTopic = input?.from.type === 'earliest' && input.to.type === 'latest'

@@ -37,7 +37,7 @@ export function scanText(scans: Scans): { readonly title: string; readonly detai
   }
 }
 
-/** The hints behind the conditions of a statement. `start` is the position of the statement in the editor. */
+/** The hints after the conditions of a statement. `start` is the position of the statement in the editor. */
 export function conditionHints(scans: Scans, start: number) {
   return scans.flatMap(({ textOffset, skippedCount }) =>
     textOffset === null || skippedCount === 0
