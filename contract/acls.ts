@@ -1,4 +1,4 @@
-/** The ACLs of a cluster, and who may do what. */
+/** The ACLs of a cluster, and permission checks against them. */
 import { z } from 'zod'
 import { query } from './define.ts'
 import { ConnectionId } from './values.ts'
@@ -34,7 +34,7 @@ export type AclOperation = z.infer<typeof AclOperation>
 /** The name of the only resource of type CLUSTER. */
 export const CLUSTER_RESOURCE = 'kafka-cluster'
 
-/** A name or host of an ACL that matches all names or hosts. */
+/** The wildcard for the resource name or host of an ACL. */
 export const ANY_NAME = '*'
 
 const ResourceName = z.string().min(1).max(1_024)
@@ -64,26 +64,26 @@ export type Acl = z.infer<typeof Acl>
 export const AclListing = z.discriminatedUnion('state', [
   /** The cluster does not check permissions: every client may do everything. */
   z.object({ state: z.literal('no-authorizer') }),
-  /** The user of the connection needs the operation Describe on the cluster. */
+  /** The connection's user lacks the Describe permission on the cluster. */
   z.object({ state: z.literal('denied') }),
   z.object({
     state: z.literal('listed'),
-    /** By principal, resource and operation. */
+    /** Sorted by principal, resource and operation. */
     acls: z.array(Acl),
     /** Number of ACLs with an operation or resource type that Loupe does not know. `acls` does not contain them. */
     unknownCount: z.number().int(),
     /** Principals that may do everything; null if the cluster does not report them. */
     superUsers: z.array(z.string()).nullable(),
-    /** Whether everybody may use resources without ACLs; null if the cluster does not report it. */
+    /** `allow.everyone.if.no.acl.found`; null if the cluster does not report it. */
     allowsWithoutAcl: z.boolean().nullable(),
   }),
 ])
 export type AclListing = z.infer<typeof AclListing>
 
-/** The ACLs of a cluster that lists them. */
+/** A successful ACL listing. */
 export type ListedAcls = Extract<AclListing, { state: 'listed' }>
 
-/** Asks whether a principal may use an operation on a resource. */
+/** Asks whether a principal may perform an operation on a resource. */
 export const AccessQuestion = z.object({
   principal: Principal,
   host: Host,
@@ -94,8 +94,8 @@ export const AccessQuestion = z.object({
 export type AccessQuestion = z.infer<typeof AccessQuestion>
 
 /**
- * The answer, and the steps of the decision in Kafka's order: super users, ACLs that deny, ACLs that allow, and the
- * default for resources without ACLs. The steps after the deciding one have the results that they would have.
+ * The authorization result and its steps, in Kafka's order: super users, Deny ACLs, Allow ACLs, and the default for
+ * resources without ACLs. All steps are evaluated, even after one has decided the result.
  */
 export const AccessAnswer = z.object({
   isAllowed: z.boolean(),
@@ -108,7 +108,7 @@ export const AccessAnswer = z.object({
   allowing: Acl.nullable(),
   /** True if any ACL applies to the resource. The operation is then denied by default. */
   hasAcls: z.boolean(),
-  /** Whether everybody may use resources without ACLs; null if the cluster does not report it. */
+  /** `allow.everyone.if.no.acl.found`; null if the cluster does not report it. */
   allowsWithoutAcl: z.boolean().nullable(),
 })
 export type AccessAnswer = z.infer<typeof AccessAnswer>
@@ -122,7 +122,7 @@ export const Grant = z.object({
 })
 export type Grant = z.infer<typeof Grant>
 
-/** Maximum number of principals multiplied by resources in one request. */
+/** Maximum number of cells (principals × resources) in one request. */
 export const MAX_MATRIX_CELLS = 2_400
 
 /** Asks what several principals may do with several resources. */
@@ -131,7 +131,7 @@ export const MatrixQuestion = z
     resourceType: AclResourceType,
     names: z.array(ResourceName),
     principals: z.array(z.string().max(1_024)),
-    /** With `*`, the answer also has the operations that are allowed only from some hosts. */
+    /** With `*`, the answer also includes the operations that are allowed only from some hosts. */
     host: Host,
   })
   .refine(
@@ -166,7 +166,7 @@ export const OPERATIONS: Readonly<Record<AclResourceType, readonly [AclOperation
   USER: ['CREATE_TOKENS', 'DESCRIBE_TOKENS'],
 }
 
-/** Area `acls`. Changes of ACLs are in the area `changes`. */
+/** The `acls` service. To create or delete ACLs, use the `changes` service. */
 export const acls = {
   list: query({
     doc: 'All ACLs of the cluster, or the reason why they cannot be listed.',
@@ -222,7 +222,7 @@ export function resourceText({
   return resourceName === ANY_NAME ? `all ${noun}s` : `${noun} ${resourceName}`
 }
 
-/** Returns a key that is different for different ACLs. */
+/** Returns a key that uniquely identifies an ACL. */
 export function aclKey(acl: Acl): string {
   const { principal, host, permission, operation, resourceType, pattern, resourceName } = acl
   return JSON.stringify([principal, resourceType, pattern, resourceName, permission, host, operation])

@@ -21,11 +21,11 @@ export const ActivityEntry = z.object({
   after: z.string().nullable(),
   /** Null when the change succeeded. */
   error: z.string().nullable(),
-  /** The equivalent command of Kafka's tools. */
+  /** The equivalent Kafka CLI command. */
   command: z.string().nullable(),
   /** The change that restores the previous value; null when this entry cannot be undone. */
   undo: ClusterChange.nullable(),
-  /** The entry of the change that has restored the previous value; null while this entry is in effect. */
+  /** The entry that undid this change, or null. */
   undoneBy: z.object({ id: z.number().int(), timeMs: TimestampMs }).nullable(),
 })
 export type ActivityEntry = z.infer<typeof ActivityEntry>
@@ -44,14 +44,14 @@ export const ActivityFilter = z.object({
 })
 export type ActivityFilter = z.infer<typeof ActivityFilter>
 
-/** Area `activity`. */
+/** The `activity` service. */
 export const activity = {
   watch: stream({
     doc: 'The latest 500 matching entries, newest first. Sent again after each new entry.',
     input: ActivityFilter,
     item: z.object({
       entries: z.array(ActivityEntry),
-      /** Number of all entries that match. */
+      /** Total number of entries that match. */
       matchCount: z.number().int(),
       /** Number of matching entries that failed. Does not depend on `show`. */
       failedCount: z.number().int(),

@@ -73,7 +73,7 @@ export const ConfigEntry = z.object({
 })
 export type ConfigEntry = z.infer<typeof ConfigEntry>
 
-/** Area `brokers`: brokers, replica placement and the metadata quorum. */
+/** The `brokers` service: brokers, replica placement and the metadata quorum. */
 export const brokers = {
   summary: query({
     doc: 'Cluster id, controller and every broker by id, with replica counts and disk sizes.',

@@ -39,7 +39,10 @@ export const ClusterChange = z.discriminatedUnion('type', [
     subject: SubjectName,
     /** Null deletes all versions. */
     version: z.number().int().min(1).nullable(),
-    /** False keeps the schema for consumers. Only versions that were deleted this way can be deleted permanently. */
+    /**
+     * False for a soft delete, after which consumers can still fetch the schema. A permanent delete requires a soft
+     * delete first.
+     */
     isPermanent: z.boolean(),
   }),
   /** Registers deleted versions again. They keep their schema ids and get new version numbers. */
@@ -117,7 +120,7 @@ export type ChangeResult = z.infer<typeof ChangeResult>
 
 const Changes = z.array(ClusterChange).min(1).max(MAX_CHANGES)
 
-/** Area `changes`. */
+/** The `changes` service. */
 export const changes = {
   plan: stream({
     doc: 'The staged changes of a connection, oldest first. Sent again after each change of the plan.',

@@ -1,4 +1,4 @@
-/** The client of the contract: typed calls, streams with flow control, and cancellation, over any transport. */
+/** The RPC client for the back end: typed calls, streams with flow control, and cancellation, over any transport. */
 import type { Client, Contract, Entry } from './define.ts'
 import { HostMessage, STREAM_CREDIT, type Transport } from './envelope.ts'
 import { AppError, type WireError } from './errors.ts'

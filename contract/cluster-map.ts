@@ -33,7 +33,7 @@ export type MapPartition = z.infer<typeof MapPartition>
 export const MapTopic = z.object({
   name: z.string(),
   isInternal: z.boolean(),
-  /** By index. */
+  /** Sorted by index. */
   partitions: z.array(MapPartition),
 })
 export type MapTopic = z.infer<typeof MapTopic>
@@ -44,7 +44,7 @@ export const Unavailability = z.object({
   /** Null until all partitions have a leader again. */
   untilMs: TimestampMs.nullable(),
   partitionCount: z.number().int(),
-  /** Number of partitions that currently have no leader. */
+  /** Number of partitions that still have no leader. */
   openCount: z.number().int(),
   /** Longest time that a partition had no leader. Partitions that still have no leader are not included. */
   longestMs: z.number(),
@@ -56,7 +56,7 @@ export const ClusterMap = z.object({
   /** Time of the check. */
   atMs: TimestampMs,
   brokers: z.array(MapBroker),
-  /** By name. */
+  /** Sorted by name. */
   topics: z.array(MapTopic),
   /** The latest period without a leader; null before the first such period. */
   unavailability: Unavailability.nullable(),

@@ -3,7 +3,10 @@ import { z } from 'zod'
 import { mutation, query, stream } from './define.ts'
 import { BrokerId, ConnectionId, TimestampMs } from './values.ts'
 
-/** The environment of a cluster. The app marks production clusters with a coloured frame and guards them by default. */
+/**
+ * The environment of a cluster. The app marks production clusters with a coloured frame and protects them against
+ * unintended changes by default.
+ */
 export const Environment = z.enum(['development', 'staging', 'production'])
 export type Environment = z.infer<typeof Environment>
 
@@ -32,7 +35,7 @@ export const BootstrapServers = z
     if (message !== undefined) context.addIssue({ code: 'custom', message })
   })
 
-/** The reason why a `host:port` is invalid, or null. */
+/** Returns the validation error for a `host:port`, or null. */
 function serverProblem(server: string): string | null {
   const port = BOOTSTRAP_SERVER.exec(server.trim())?.[2]
   if (port === undefined) return 'Each bootstrap server is host:port, separated by commas.'
@@ -82,7 +85,7 @@ const MAX_PEM_CHARACTERS = 200_000
 /** `host:port`, as in `BootstrapServers`. */
 const ServerAddress = z.string().max(300).regex(BOOTSTRAP_SERVER, 'An address is host:port.')
 
-/** Maximum number of replaced addresses. */
+/** Maximum number of overrides for advertised addresses. */
 const MAX_ADDRESSES = 1_000
 
 /** The security and network settings of a connection. `ConnectionSecrets` has the passwords. */
@@ -108,14 +111,14 @@ export const ConnectionSecurity = z.object({
   serviceName: z.string().max(100).optional(),
   /**
    * The trusted certificates: the path of a PEM, PKCS #12 or JKS file on the machine of the app, or text in PEM format.
-   * Empty for public authorities.
+   * Empty to trust the public CAs.
    */
   trustStore: z.string().max(MAX_PEM_CHARACTERS),
   /** The path of a file with the key and the certificate of the client; empty without a client certificate. */
   keyStore: z.string().max(4_096),
   /** The path of the private key in PEM format, if `keyStore` contains only the certificate. */
   keyFile: z.string().max(4_096).optional(),
-  /** False accepts certificates for other host names. */
+  /** False disables host name verification. */
   checksHostName: z.boolean(),
   /** For example `socks5://proxy:1080`, `http://user@proxy:3128` or `ssh://user@bastion`; empty without a proxy. */
   proxy: z.union([
@@ -156,8 +159,8 @@ export const NO_CONNECTION_SECURITY: ConnectionSecurity = {
 const Secret = z.string().max(MAX_PEM_CHARACTERS).optional()
 
 /**
- * The passwords of a connection. They are stored encrypted, and never sent to the page. When a connection is saved, a
- * missing secret does not change, and an empty secret is removed.
+ * The passwords of a connection. They are stored encrypted, and never sent to the UI. When a connection is saved, an
+ * omitted secret keeps its value, and an empty secret is removed.
  */
 export const ConnectionSecrets = z.object({
   /** The password, the client secret for OAUTHBEARER, or the secret access key for AWS_MSK_IAM. */
@@ -199,8 +202,8 @@ export const ConnectionProfile = z.object({
 export type ConnectionProfile = z.infer<typeof ConnectionProfile>
 
 /**
- * Returns the folder in which shown commands expect `client.properties` and `kcat.conf`; undefined without TLS and SASL. For a
- * remote cluster, the user provides these files in the current folder.
+ * Returns the folder in which the CLI commands in the UI expect `client.properties` and `kcat.conf`; undefined without
+ * TLS and SASL. For a remote cluster, the user provides these files in the current folder.
  */
 export function securityFolderOf(profile: ConnectionProfile | null | undefined): string | undefined {
   return profile && profile.security.protocol !== 'PLAINTEXT' ? '.' : profile?.securityFolder
@@ -232,7 +235,7 @@ export const ConnectionState = z.object({
   upBrokerCount: z.number().int(),
   /** Kafka version derived from the feature levels, for example `4.3`; null when unknown. */
   kafkaVersion: z.string().nullable(),
-  /** Reason of the last failure. */
+  /** Reason for the last failure. */
   error: z.string().nullable(),
   /** Start of the current outage. Null when the cluster is reachable, or was never reachable. */
   failingSinceMs: TimestampMs.nullable(),
@@ -257,7 +260,7 @@ export const TestStep = z.object({
   ]),
   /** The tested address, for example `broker.example.org:9092`. */
   target: z.string(),
-  /** `warning`: the connection works, but some functions are missing. */
+  /** `warning`: the connection works, but some features are unavailable. */
   outcome: z.enum(['ok', 'warning', 'failed']),
   durationMs: z.number(),
   /** The result, or the error and a suggestion. */
@@ -286,12 +289,12 @@ export const ImportedConnection = z.object({
   /** The name after the import. */
   name: z.string(),
   bootstrapServers: z.string(),
-  /** `renamed`: a connection with the same name has other settings. `skipped`: it has the same settings. */
+  /** `renamed`: a connection with the same name has different settings. `skipped`: it has the same settings. */
   outcome: z.enum(['added', 'renamed', 'skipped']),
 })
 export type ImportedConnection = z.infer<typeof ImportedConnection>
 
-/** Area `connections`: saved connections, their state and tests. */
+/** The `connections` service: saved connections, their state and tests. */
 export const connections = {
   list: query({
     doc: 'All saved connections, the local cluster first, then by name.',

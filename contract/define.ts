@@ -1,6 +1,7 @@
 /**
- * The building blocks of a contract. A contract is a value: areas of queries, mutations and streams with zod
- * schemas. The client's types, the services' types and the run-time checks are derived from it.
+ * The building blocks of a contract. A contract describes an RPC API: queries, mutations and streams with zod schemas,
+ * grouped into one `Area` per service. The client's types, the services' types and the run-time checks are derived from
+ * it.
  */
 import type { z } from 'zod'
 import type { AppErrorCode } from './errors.ts'
@@ -42,11 +43,11 @@ export interface Stream<I extends Schema = Schema, O extends Schema = Schema> {
   readonly maxUnread?: number
 }
 
-/** One method of an area. */
+/** One method of a service. */
 export type Entry = Query | Mutation | Stream
-/** Methods by name. */
+/** The methods of one service, by name. */
 export type Area = Readonly<Record<string, Entry>>
-/** Areas by name. */
+/** The service definitions, by name. */
 export type Contract = Readonly<Record<string, Area>>
 
 /** Declares a query. `doc` describes the result, its order and its limits. */
@@ -81,10 +82,10 @@ type ServiceMethod<E> =
         ? (input: z.output<I>, context: CallContext) => AsyncIterable<z.input<O>>
         : never
 
-/** The methods that the service of one area must implement. */
+/** The methods that one service must implement. */
 export type ImplementsArea<A extends Area> = { readonly [Name in keyof A]: ServiceMethod<A[Name]> }
 
-/** The services of all areas. */
+/** The implementations of all services. */
 export type Implements<C extends Contract> = { readonly [Name in keyof C]: ImplementsArea<C[Name]> }
 
 /** Options of every call on the client side. */

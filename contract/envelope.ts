@@ -1,13 +1,13 @@
 /**
- * The eight messages between page and host, and the transport for them. Both hosts use the same messages;
- * `electron/host/conformance.test.ts` tests both.
+ * The eight messages between the UI and the back end, and the transport for them. The Electron host and the HTTP host
+ * use the same messages; `electron/host/conformance.test.ts` tests both.
  */
 import { z } from 'zod'
 import { WireError } from './errors.ts'
 
 const CallId = z.number().int().min(0)
 
-/** From page to host. */
+/** From the UI to the back end. */
 export const ClientMessage = z.discriminatedUnion('type', [
   /** Start a query or mutation. */
   z.object({ type: z.literal('call'), id: CallId, area: z.string(), method: z.string(), input: z.unknown() }),
@@ -27,7 +27,7 @@ export const ClientMessage = z.discriminatedUnion('type', [
 ])
 export type ClientMessage = z.infer<typeof ClientMessage>
 
-/** From host to page. */
+/** From the back end to the UI. */
 export const HostMessage = z.discriminatedUnion('type', [
   z.object({ type: z.literal('result'), id: CallId, output: z.unknown() }),
   z.object({ type: z.literal('item'), id: CallId, item: z.unknown() }),
@@ -36,7 +36,7 @@ export const HostMessage = z.discriminatedUnion('type', [
 ])
 export type HostMessage = z.infer<typeof HostMessage>
 
-/** A connection between page and host. Messages arrive in order. */
+/** A connection between the UI and the back end. Messages arrive in order. */
 export interface Transport {
   /** Sends a JSON value. Sending on a closed transport does nothing. */
   send(message: unknown): void

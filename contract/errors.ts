@@ -1,6 +1,6 @@
 /**
- * Errors that services send to pages. Every other error becomes `internal` with a correlation id; its stack is
- * written to the log only.
+ * Errors that services send to the UI. Every other error becomes `internal` with a correlation id; its stack is written
+ * to the log only.
  */
 import { z } from 'zod'
 
@@ -34,7 +34,7 @@ export const AppErrorCode = z.enum([
 ])
 export type AppErrorCode = z.infer<typeof AppErrorCode>
 
-/** An error as it is sent to the page. */
+/** An error as it is sent to the UI. */
 export const WireError = z.object({
   code: AppErrorCode,
   message: z.string(),

@@ -103,7 +103,7 @@ export const GroupDetail = z.object({
   /** The group epoch and the epoch of the target assignment; null for classic groups. */
   epochs: z.object({ groupEpoch: z.number().int(), assignmentEpoch: z.number().int() }).nullable(),
   members: z.array(GroupMember),
-  /** By topic, then partition. */
+  /** Sorted by topic, then partition. */
   partitions: z.array(GroupPartition),
   lagRecords: z.number().int().nullable(),
   /** Time at which the offsets were read. */
@@ -113,7 +113,7 @@ export type GroupDetail = z.infer<typeof GroupDetail>
 
 const OneGroup = { connectionId: ConnectionId, groupId: GroupId }
 
-/** Area `groups`: consumer groups and share groups. */
+/** The `groups` service: consumer groups and share groups. */
 export const groups = {
   list: query({
     doc: 'The groups of all coordinators, by id. `unreachable` lists brokers whose groups may be missing. They did not respond, or they are down and their partitions of the offsets topic have no new leader.',

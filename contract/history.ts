@@ -47,7 +47,7 @@ export type MemberSpan = z.infer<typeof MemberSpan>
 /** The age of the oldest unread record, estimated from the samples. */
 export const LagAge = z.object({
   seconds: z.number(),
-  /** True if the record is older than the samples. `seconds` is then the minimum. */
+  /** True if the record is older than the samples. `seconds` is then a lower bound. */
   isMinimum: z.boolean(),
 })
 export type LagAge = z.infer<typeof LagAge>
@@ -68,7 +68,7 @@ export const GroupFigures = z.object({
 })
 export type GroupFigures = z.infer<typeof GroupFigures>
 
-/** Area `history`. */
+/** The `history` service. */
 export const history = {
   groups: query({
     doc: 'The current lag and rates of all groups of a connection, largest lag first. Empty until the first samples exist.',

@@ -1,4 +1,4 @@
-/** The whole contract between the page and the services. */
+/** The complete API between the UI and the back end. */
 
 import { acls } from './acls.ts'
 import { activity } from './activity.ts'
@@ -25,7 +25,7 @@ import { transactions } from './transactions.ts'
 import { users } from './users.ts'
 import { workspace } from './workspace.ts'
 
-/** All areas. */
+/** The definitions of all services. */
 export const contract = {
   connections,
   localCluster,
@@ -53,7 +53,7 @@ export const contract = {
 
 /** The type of the contract. */
 export type AppContract = typeof contract
-/** The services of all areas. */
+/** The implementations of all services. */
 export type AppServices = Implements<AppContract>
-/** The client that the page uses. */
+/** The client that the UI uses. */
 export type AppClient = Client<AppContract>

@@ -1,4 +1,4 @@
-/** Jobs: long tasks such as scans and exports, which run in the host and continue when the page is closed. */
+/** Jobs: long tasks such as scans and exports, which run in the back end and continue when the window closes. */
 import { z } from 'zod'
 import { mutation, stream } from './define.ts'
 import { ConnectionId, TimestampMs } from './values.ts'
@@ -33,7 +33,7 @@ export const Job = z.object({
 })
 export type Job = z.infer<typeof Job>
 
-/** Area `jobs`. */
+/** The `jobs` service. */
 export const jobs = {
   watch: stream({
     doc: 'All running jobs and the last 50 ended jobs, oldest first. Sent again after each change.',

@@ -21,7 +21,7 @@ export interface JsonChild extends JsonSpan {
 export interface JsonChildren {
   /** The first children, up to the requested number. */
   readonly children: readonly JsonChild[]
-  /** Number of all children. */
+  /** Total number of children. */
   readonly count: number
 }
 
@@ -41,7 +41,7 @@ export function jsonRoot(text: string): JsonSpan {
   return { type: typeAt(text, start), start, end: endOfValue(text, start) }
 }
 
-/** Returns the first `limit` children of an object or array, and the number of all its children. */
+/** Returns the first `limit` children of an object or array, and the total number of its children. */
 export function jsonChildren(text: string, parent: JsonSpan, limit: number): JsonChildren {
   const children: JsonChild[] = []
   const isObject = parent.type === 'object'

@@ -1,5 +1,5 @@
 /**
- * The supervisor of the local cluster: starts and stops nodes and simulates failures. All other areas use the Kafka
+ * The supervisor of the local cluster: starts and stops nodes and simulates failures. All other services use the Kafka
  * protocol.
  */
 import { z } from 'zod'
@@ -34,7 +34,7 @@ export const LocalNode = z.object({
   dataDirectory: z.string(),
   /** Time of the last change of state. */
   sinceMs: TimestampMs,
-  /** Reason of the failure. */
+  /** Reason for the failure. */
   error: z.string().nullable(),
   /** Duration of the last start; null before the first start. */
   startDurationMs: z.number().nullable(),
@@ -81,7 +81,7 @@ export const RollingRestart = z.object({
   outOfSyncCount: z.number().int(),
   startedAtMs: TimestampMs,
   endedAtMs: TimestampMs.nullable(),
-  /** Reason of the failure. */
+  /** Reason for the failure. */
   error: z.string().nullable(),
 })
 export type RollingRestart = z.infer<typeof RollingRestart>
@@ -95,7 +95,7 @@ export const BrokerRemoval = z.object({
   movedCount: z.number().int(),
   startedAtMs: TimestampMs,
   endedAtMs: TimestampMs.nullable(),
-  /** Reason of the failure. */
+  /** Reason for the failure. */
   error: z.string().nullable(),
 })
 export type BrokerRemoval = z.infer<typeof BrokerRemoval>
@@ -138,7 +138,7 @@ export const Traffic = z.object({
   stepMs: z.number().int(),
   /** Number of records in each interval. Null where no node has counted records. */
   recordCounts: z.array(z.number().nullable()),
-  /** Demo records in this range that were stored late or not at all, and that still wait. Null without demo data. */
+  /** Counts of delayed, lost and pending demo records in this range. Null without demo data. */
   demo: z
     .object({
       delayedCount: z.number().int(),
@@ -164,7 +164,7 @@ export type LogLine = z.infer<typeof LogLine>
 export const NodeAction = z.enum(['start', 'stop', 'kill', 'restart', 'unfreeze'])
 export type NodeAction = z.infer<typeof NodeAction>
 
-/** Area `localCluster`: start, stop, failures and logs of the local cluster. */
+/** The `localCluster` service: start, stop, failures and logs of the local cluster. */
 export const localCluster = {
   status: query({
     doc: 'The current state of the cluster and of each node.',

@@ -12,7 +12,7 @@ export const PREVIEW_CHARACTERS = 2_048
 /** `get` returns only the beginning of larger values. */
 export const MAX_WHOLE_VALUE_BYTES = 524_288
 
-/** Size of one part of a large value: small enough that the page stays responsive. Divisible by 3 for base64. */
+/** Size of one part of a large value: small enough that the UI stays responsive. Divisible by 3 for base64. */
 export const VALUE_PART_BYTES = 393_216
 
 /** Maximum number of records that one scan returns. */
@@ -39,7 +39,7 @@ export type PayloadFormats = z.infer<typeof PayloadFormats>
 
 export const AUTOMATIC_FORMATS: PayloadFormats = { key: 'auto', value: 'auto' }
 
-/** The name of the workspace value that stores the `PayloadFormats` of a topic. */
+/** The workspace key that stores the `PayloadFormats` of a topic. */
 export function formatsKey(connectionId: string, topic: string): string {
   return `formats.${connectionId}.${topic}`
 }
@@ -55,7 +55,7 @@ export const PayloadSchema = z.object({
   isInHeader: z.boolean(),
   /** Null if the schema could not be loaded. */
   type: SchemaType.nullable(),
-  /** A subject and version with this schema; the subject of the topic if it has the schema. */
+  /** A subject and version that use this schema. Prefers the topic's own subject. */
   subject: z.string().nullable(),
   version: z.number().int().nullable(),
   /** The full name of the Protobuf message. */
@@ -73,7 +73,7 @@ export const PayloadPreview = z.object({
   /** At most `PREVIEW_CHARACTERS`. Binary payloads are shown as lower-case hex pairs. */
   text: z.string(),
   isTruncated: z.boolean(),
-  /** The text around the first match of a search, if the match is after `text`. */
+  /** The text around the first match of a search, if the match lies beyond the end of `text`. */
   excerpt: z.string().optional(),
   /** For payloads with a schema. `text` is the JSON text of the decoded payload. */
   schemaKey: SchemaKey.optional(),
@@ -166,7 +166,7 @@ export const FilterOperator = z.enum([
 ])
 export type FilterOperator = z.infer<typeof FilterOperator>
 
-/** One condition. A record matches when it fulfils all conditions. */
+/** One condition. A record matches when it satisfies all conditions. */
 export const RecordFilter = z.object({
   target: FilterTarget,
   operator: FilterOperator,
@@ -175,7 +175,7 @@ export const RecordFilter = z.object({
    * as text. For `time`, Unix milliseconds. For `matches`, a regular expression.
    */
   value: z.string().max(10_000),
-  /** Selects the records that do not fulfil the condition. */
+  /** Selects the records that do not satisfy the condition. */
   isNegated: z.boolean(),
   isCaseSensitive: z.boolean(),
 })
@@ -272,10 +272,7 @@ export const PartitionProgress = z.object({
    */
   fromOffset: Offset,
   toOffset: Offset,
-  /**
-   * `fromOffset` plus the number of offsets that were read. This is the next offset to read only in a scan from old to
-   * new records.
-   */
+  /** `fromOffset` plus the number of offsets read. In an oldest-first scan, this is the next offset to read. */
   position: Offset,
   error: z.string().nullable(),
   /**
@@ -370,13 +367,13 @@ const RecordInput = z.object({
   formats: PayloadFormats.optional(),
 })
 
-/** A part of a value. The whole payload has the texts and the base64 of all parts, joined in order. */
+/** One chunk of a value. Concatenate the `text` or `base64` of all chunks to get the whole payload. */
 export const ValuePart = Payload.pick({ kind: true, text: true, undecodedReason: true }).extend({
   base64: z.string(),
 })
 export type ValuePart = z.infer<typeof ValuePart>
 
-/** Area `messages`: reading records. */
+/** The `messages` service: reading records. */
 export const messages = {
   scan: stream({
     doc: 'Reads the records of a topic between two positions, until `limit` records match. Records that are written after the start of the scan are not read. Only a live tail reads them, until it is cancelled.',

@@ -11,7 +11,7 @@ export interface MBeanSource {
   /** The property of the MBean that distinguishes the series of one node, for example `topic`. */
   readonly itemKey?: string
   readonly ignoredItem?: string
-  /** Loupe stores the increase per second of a counter. */
+  /** Loupe stores a counter as a rate per second. */
   readonly isCounter?: boolean
   readonly scale?: number
 }
@@ -20,11 +20,11 @@ export interface MBeanSource {
 export interface MetricDefinition {
   readonly title: string
   readonly unit: MetricUnit
-  /** How several series become one. */
+  /** How to aggregate several series. */
   readonly combine: 'sum' | 'max' | 'min'
   /** Undefined for a metric from the admin API. */
   readonly source?: MBeanSource
-  /** For a metric from the admin API: the nearest series of jmx_exporter or kafka_exporter, and its item label. */
+  /** For a metric from the admin API: the closest equivalent in jmx_exporter or kafka_exporter, and its item label. */
   readonly prometheus?: { readonly name: string; readonly itemKey?: string; readonly isCounter?: boolean }
 }
 
@@ -104,7 +104,7 @@ export const METRICS = {
     admin('kafka_consumergroup_members', { itemKey: 'consumergroup' }),
   ),
   group_states: sum('Groups by state', 'count'),
-  // The counter has idle nanoseconds.
+  // The counter measures idle time in nanoseconds.
   handler_idle: min(
     'Request handler idle',
     '%',

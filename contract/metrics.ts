@@ -33,7 +33,7 @@ export const MetricQuery = z.object({
 })
 export type MetricQuery = z.infer<typeof MetricQuery>
 
-/** The lines of a query: at most the six with the worst values. */
+/** The result of a query. It is limited to the six lines with the worst values. */
 export const MetricLines = z.object({
   /** A value is null where no sample exists. */
   lines: z.array(z.object({ name: z.string(), values: z.array(z.number().nullable()) })),
@@ -60,7 +60,7 @@ export const MetricsEndpoint = z.object({
 })
 export type MetricsEndpoint = z.infer<typeof MetricsEndpoint>
 
-/** A chart on the board of the user: the id of a chart or of an attribute, and its filter. */
+/** A chart that the user has pinned: a chart id or an MBean attribute id, and its filter. */
 export const PinnedChart = z.object({ chart: z.string().max(2_000), item: z.string().max(1_000) })
 export type PinnedChart = z.infer<typeof PinnedChart>
 
@@ -68,7 +68,7 @@ export type PinnedChart = z.infer<typeof PinnedChart>
 export const MetricsStatus = z.object({
   /** Null before the first sample. */
   sampledAtMs: TimestampMs.nullable(),
-  /** Why the last sample has no metadata of the cluster, or null. */
+  /** Why the last sample could not read the cluster metadata, or null. */
   clusterProblem: z.string().nullable(),
   /** Why the last sample was not stored, or null. */
   storageProblem: z.string().nullable(),
@@ -126,7 +126,7 @@ export type AlertListing = z.infer<typeof AlertListing>
 const Connection = z.object({ connectionId: ConnectionId })
 const Range = Connection.extend({ fromMs: TimestampMs, toMs: TimestampMs })
 
-/** Area `metrics`. */
+/** The `metrics` service. */
 export const metrics = {
   status: query({
     doc: 'The state of the sampling. Takes the first sample if there is none.',

@@ -72,8 +72,7 @@ export const PlannedOffset = z.object({
 export type PlannedOffset = z.infer<typeof PlannedOffset>
 
 /**
- * Counts the existing records that a group reads again or skips when its offset moves. Without a previous offset, it
- * does neither.
+ * Counts the records that a group rereads or skips when its offset moves. Both counts are 0 without a previous offset.
  */
 export function countEffect(
   move: { readonly from: number | null; readonly to: number },
@@ -120,7 +119,7 @@ const Reason = z.string().max(1_000)
 const PlanInput = {
   ...OneGroup,
   strategy: ResetStrategy,
-  /** Adds the partitions of these topics to the plan, although the group does not read them. */
+  /** Adds the partitions of these topics to the plan, even if the group does not read them. */
   topics: z.array(z.string()).max(MAX_ADDED_TOPICS),
   /**
    * Null selects all partitions for which the group has a committed offset or a member, and the partitions of `topics`.
@@ -151,14 +150,14 @@ const ChangedOffsets = {
   confirmation: Confirmation,
 }
 
-/** Area `offsets`. */
+/** The `offsets` service. */
 export const offsets = {
   plan: query({
     doc: 'Computes the new offsets of a group, by topic and partition, and the equivalent command. Does not change the group. The group does not have to exist.',
     input: z.object(PlanInput),
     output: z.object({
       partitions: z.array(PlannedOffset),
-      /** The equivalent command of Kafka's tools. Null if they cannot make this change. */
+      /** The equivalent Kafka CLI command. Null if they cannot make this change. */
       command: z.string().nullable(),
       /** The CSV file that the command reads; null if it reads no file. */
       file: z.string().nullable(),
@@ -252,7 +251,7 @@ export const offsets = {
     input: z.object({
       ...OneGroup,
       snapshotId: z.string(),
-      /** The offsets after the reset. If the group has committed other offsets since then, nothing is restored. */
+      /** The offsets after the reset. If the group has committed different offsets since then, nothing is restored. */
       expected: z
         .array(z.object({ ...OnePartition, committedOffset: Int64.nullable() }))
         .max(MAX_RESET_PARTITIONS)

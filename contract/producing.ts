@@ -44,7 +44,7 @@ export type Compression = z.infer<typeof Compression>
 
 const HeaderInputs = z.array(z.object({ key: z.string().max(4_096), value: PayloadInput })).max(1_000)
 
-/** A record to produce. The page has already replaced template values in the texts. */
+/** A record to produce. The UI has already replaced template values in the texts. */
 export const ProduceInput = z.object({
   connectionId: ConnectionId,
   topic: z.string(),
@@ -71,7 +71,7 @@ export const ProducedRecord = z.object({
 })
 export type ProducedRecord = z.infer<typeof ProducedRecord>
 
-/** Runs with more records than this always need a `confirmation`, even on connections without a guard. */
+/** Runs with more records than this always need a `confirmation`, even on connections without write protection. */
 export const MAX_UNCONFIRMED_RECORDS = 1_000
 
 /** Maximum number of records, records per second and keys of a run. */
@@ -84,12 +84,9 @@ const RunTotal = z.number().int().min(1).max(MAX_RUN_RECORDS)
 
 /** Selects the keys of a run. */
 export const RunKeys = z.object({
-  /**
-   * `zipf`: few keys are frequent. `even`: all keys are equally frequent. `inTurn`: all keys, one after another.
-   * `none`: null.
-   */
+  /** `zipf`: a few hot keys. `even`: uniform distribution. `inTurn`: round robin. `none`: null keys. */
   distribution: z.enum(['zipf', 'even', 'inTurn', 'none']),
-  /** Number of different keys. */
+  /** Number of distinct keys. */
   count: z.number().int().min(1).max(MAX_RUN_KEYS),
   /** Each key is this prefix followed by a number, starting with 1. */
   prefix: z.string().max(1_024),
@@ -131,7 +128,7 @@ export type RunSample = z.infer<typeof RunSample>
 
 /** The state of a run. */
 export const RunStatus = z.object({
-  /** Also the value of the header `run` in each record. */
+  /** Also the value of the `run` header in each record. */
   id: z.string(),
   /** Cancelling this job stops the run. */
   jobId: z.string(),
@@ -165,7 +162,7 @@ const sendErrors = [
   'confirmation-required',
 ] as const
 
-/** Area `producing`. */
+/** The `producing` service. */
 export const producing = {
   send: mutation({
     doc: 'Produces one record with acks=all and an idempotent producer; returns its partition and offset.',
@@ -194,7 +191,7 @@ export const producing = {
       text: z.string().max(MAX_VALUE_BYTES),
     }),
     output: z.object({
-      /** Null if the text has a problem. */
+      /** Null if the text is invalid. */
       sizeBytes: SizeBytes.nullable(),
       /** `start` and `end` are positions in the text. */
       problem: z.object({ message: z.string(), start: z.number().int(), end: z.number().int() }).nullable(),

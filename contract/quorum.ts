@@ -35,7 +35,7 @@ export const Quorum = z.object({
   highWatermark: z.number().int(),
   /** The leader first, then voters, then observers, each by id. */
   replicas: z.array(QuorumReplica),
-  /** By name. */
+  /** Sorted by name. */
   features: z.array(FeatureLevel),
 })
 export type Quorum = z.infer<typeof Quorum>

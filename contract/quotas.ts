@@ -17,7 +17,7 @@ export type QuotaName = z.infer<typeof QuotaName>
 export const QuotaEntityType = z.enum(['user', 'client-id', 'ip'])
 export type QuotaEntityType = z.infer<typeof QuotaEntityType>
 
-/** The clients that a quota applies to. Null is the default, which applies to each name without its own quota. */
+/** The clients that a quota applies to. A null name selects the default entity, as `--entity-default` does. */
 export const QuotaEntity = z.partialRecord(QuotaEntityType, z.string().max(1_000).nullable())
 export type QuotaEntity = z.infer<typeof QuotaEntity>
 
@@ -25,7 +25,7 @@ export type QuotaEntity = z.infer<typeof QuotaEntity>
 export const EntityQuotas = z.object({ entity: QuotaEntity, values: z.partialRecord(QuotaName, z.number()) })
 export type EntityQuotas = z.infer<typeof EntityQuotas>
 
-/** Area `quotas`. Changes of quotas are in the area `changes`. */
+/** The `quotas` service. To change quotas, use the `changes` service. */
 export const quotas = {
   list: query({
     doc: 'All entities with quotas. Needs the operation DescribeConfigs on the cluster.',
@@ -45,14 +45,14 @@ export function entityParts(
   })
 }
 
-/** Returns a key that is different for different entities. */
+/** Returns a key that uniquely identifies an entity. */
 export function entityKey(entity: QuotaEntity): string {
   return JSON.stringify(entityParts(entity))
 }
 
 const NOUNS: Readonly<Record<QuotaEntityType, string>> = { user: 'user', 'client-id': 'client id', ip: 'IP' }
 
-/** Returns for example `user billing, default client id`. */
+/** Returns text such as `user billing, default client id`. */
 export function entityText(entity: QuotaEntity): string {
   return entityParts(entity)
     .map(({ entityType, entityName }) =>

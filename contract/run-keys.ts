@@ -4,7 +4,7 @@ import { type TemplateContext, TemplateRandom } from './template.ts'
 /** Makes the random numbers for keys independent of the random numbers in templates. */
 const KEY_SALT = 0x4b45_5953
 
-/** Returns the key of a record in a run; null for records without a key. The page uses this function for previews. */
+/** Returns the key of a record in a run; null for records without a key. The UI uses this function for previews. */
 export function runKey(
   { distribution, count, prefix }: RunKeys,
   context: Pick<TemplateContext, 'seed' | 'index'>,

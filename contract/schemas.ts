@@ -21,7 +21,7 @@ export const CompatibilityLevel = z.enum([
 ])
 export type CompatibilityLevel = z.infer<typeof CompatibilityLevel>
 
-/** What a registry accepts: all requests, only reads, or versions with the ids of another registry. */
+/** The registry mode: read-write, read-only, or import (which keeps the ids from another registry). */
 export const RegistryMode = z.enum(['READWRITE', 'READONLY', 'IMPORT'])
 export type RegistryMode = z.infer<typeof RegistryMode>
 
@@ -29,7 +29,7 @@ export type RegistryMode = z.infer<typeof RegistryMode>
 export const SubjectName = z.string().min(1).max(2_000)
 export type SubjectName = z.infer<typeof SubjectName>
 
-/** A schema of another subject that a schema uses, by its name in the text of the schema. */
+/** A reference to a schema in another subject. `name` is how the schema text refers to it. */
 export const SchemaReference = z.object({
   name: z.string().min(1).max(2_000),
   subject: SubjectName,
@@ -52,11 +52,11 @@ export const SubjectDetails = z.object({
   latestVersion: z.number().int(),
   latestId: z.number().int(),
   versionCount: z.number().int(),
-  /** The level in force. */
+  /** The effective compatibility level. */
   compatibility: CompatibilityLevel,
   /** True when the subject has no level of its own and uses the level of the registry. */
   isCompatibilityInherited: z.boolean(),
-  /** Topics whose key or value has this subject by the default naming strategy, `TOPIC-key` and `TOPIC-value`. */
+  /** Topics that use this subject according to TopicNameStrategy (`TOPIC-key` or `TOPIC-value`). */
   topics: z.array(z.string()),
   /** Number of schemas that refer to the latest version. */
   referencedByCount: z.number().int(),
@@ -77,7 +77,7 @@ export type SchemaVersion = z.infer<typeof SchemaVersion>
 
 /** One field of a schema. */
 export const SchemaField = z.object({
-  /** With the names of the parents, for example `address.zip`. Empty when the whole schema is one value. */
+  /** The dotted path, for example `address.zip`. Empty when the whole schema is one value. */
   path: z.string(),
   /** For example `long`, `string or null`, `decimal(12, 2)` or `enum of 3`. */
   type: z.string(),
@@ -96,7 +96,7 @@ export const FieldChange = z.object({
 })
 export type FieldChange = z.infer<typeof FieldChange>
 
-/** A position in the text of a schema, from 1. */
+/** A line and column in the schema text. Both start at 1. */
 export const TextPosition = z.object({ line: z.number().int(), column: z.number().int() })
 export type TextPosition = z.infer<typeof TextPosition>
 
@@ -108,16 +108,19 @@ export type TextEdit = z.infer<typeof TextEdit>
 export const CompatibilityProblem = z.object({
   /** The registered version that the draft was compared with. */
   version: z.number().int(),
-  /** `backward`: the draft cannot read data of the version. `forward`: the version cannot read data of the draft. */
+  /**
+   * `backward`: the draft cannot read data written with this version. `forward`: this version cannot read data written
+   * with the draft.
+   */
   direction: z.enum(['backward', 'forward']),
   /** Kind of the difference as in Confluent's registry, for example `READER_FIELD_MISSING_DEFAULT_VALUE`. */
   kind: z.string(),
-  /** The place in the schema that reads the data, for example `/fields/2`. */
+  /** The path in the reader schema, for example `/fields/2`. */
   path: z.string(),
-  /** The place in the text of the draft; null when the place exists only in the registered version. */
+  /** The position in the draft; null if the element exists only in the registered version. */
   position: TextPosition.nullable(),
   message: z.string(),
-  /** A correction of the draft; null when there is no safe correction. */
+  /** A fix of the draft; null when there is no safe fix. */
   fix: z.object({ label: z.string(), edit: TextEdit }).nullable(),
 })
 export type CompatibilityProblem = z.infer<typeof CompatibilityProblem>
@@ -125,10 +128,10 @@ export type CompatibilityProblem = z.infer<typeof CompatibilityProblem>
 /** Maximum number of problems of one level in a `DraftCheck`. */
 export const MAX_LEVEL_PROBLEMS = 100
 
-/** A level that a draft fulfils or breaks. */
+/** The result of checking a draft against one compatibility level. */
 export const LevelCheck = z.object({
   level: CompatibilityLevel,
-  /** Number of all problems; 0 when the draft fulfils the level. */
+  /** Total number of problems; 0 when the draft satisfies the level. */
   problemCount: z.number().int(),
   /** The first `MAX_LEVEL_PROBLEMS` problems, those of the latest version first. */
   problems: z.array(CompatibilityProblem),
@@ -155,13 +158,15 @@ export type DraftCheck = z.infer<typeof DraftCheck>
 export const DraftImpact = z.object({
   topics: z.array(z.string()),
   readRecords: z.number().int(),
-  /** Number of records that cannot be read with the draft, and the reason of the first. */
+  /** Number of records that cannot be read with the draft, and the first error. */
   failedRecords: z.number().int(),
   failure: z.string().nullable(),
   fields: z.array(
     z.object({
       path: z.string(),
-      /** `lost`: the draft does not have the field. `defaulted`: the records do not have it. */
+      /**
+       * `lost`: the draft lacks a field that the records contain. `defaulted`: the records lack a field of the draft.
+       */
       effect: z.enum(['lost', 'defaulted', 'unfillable', 'misread']),
       records: z.number().int(),
       /** A value from a record, or the default value; null when there is none. */
@@ -171,7 +176,7 @@ export const DraftImpact = z.object({
 })
 export type DraftImpact = z.infer<typeof DraftImpact>
 
-/** A consumer group that still has to read records of a subject. */
+/** A consumer group with lag on the topics that use a subject. */
 export const GroupBehind = z.object({
   groupId: GroupId,
   topic: z.string(),
@@ -179,7 +184,7 @@ export const GroupBehind = z.object({
   lagRecords: z.number(),
   /**
    * Estimated number of unread records by schema version. The estimate uses samples of the unread records. Empty when
-   * no sample has a version of the subject.
+   * no sample uses a version of the subject.
    */
   versions: z.array(z.object({ version: z.number().int(), records: z.number() })),
 })
@@ -187,7 +192,7 @@ export type GroupBehind = z.infer<typeof GroupBehind>
 
 const OfSubject = z.object({ connectionId: ConnectionId, subject: SubjectName })
 
-/** Area `schemas`. The errors of the registry have its `error_code` in `detail.registryError`. */
+/** The `schemas` service. Registry errors carry their `error_code` in `detail.registryError`. */
 export const schemas = {
   list: query({
     doc: 'The names of all subjects, sorted, and the default level of the registry. Fails with `unsupported` when the connection has no schema registry.',

@@ -1,4 +1,4 @@
-/** User settings. The host stores them, so they are the same in Electron and in a browser. */
+/** User settings. The back end stores them, so they are the same in Electron and in a browser. */
 import { z } from 'zod'
 import { mutation, query, stream } from './define.ts'
 
@@ -68,7 +68,7 @@ export const DEFAULT_SETTINGS: Settings = {
   hasSeenWelcome: false,
 }
 
-/** Area `settings`. */
+/** The `settings` service. */
 export const settings = {
   get: query({ doc: 'All settings.', input: z.object({}), output: Settings, errors: [] }),
   update: mutation({

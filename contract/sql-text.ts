@@ -1,7 +1,7 @@
-/** Reads and writes SQL text and result values. The page and the services use the same rules. */
+/** Reads and writes SQL text and result values. The UI and the services use the same rules. */
 import type { SqlColumn, SqlRow } from './sql.ts'
 
-/** A part of a text, from `start` to before `end`. */
+/** The text range [start, end). */
 export interface SqlSpan {
   readonly text: string
   readonly start: number
@@ -22,7 +22,7 @@ const TOKEN = new RegExp(
   'gu',
 )
 
-/** Returns words, literals, parameters and signs, without comments. */
+/** Returns words, literals, parameters and punctuation, without comments. */
 export function sqlTokens(text: string): SqlSpan[] {
   return [...text.matchAll(TOKEN)]
     .filter(([token]) => !/^(--|\/\*)/.test(token))
@@ -84,6 +84,6 @@ function valueJson(type: string, value: string | null): string {
     return value.replace(/"(?:[^"\\]|\\.)*"|NaN|-?Infinity/g, (token) =>
       token.startsWith('"') ? token : `"${token}"`,
     )
-  // DuckDB writes no zero before the point of a DECIMAL(2,2).
+  // DuckDB omits the leading zero of a DECIMAL(2,2).
   return kind === 'number' && /\d/.test(value) ? value.replace(/^(-?)\./, '$10.') : JSON.stringify(value)
 }

@@ -1,4 +1,4 @@
-/** SQL over topics. DuckDB runs the queries on this machine. All values of results are texts, so no digit is lost. */
+/** SQL over topics. DuckDB runs the queries on this machine. Result values are strings, so no digit is lost. */
 import { z } from 'zod'
 import { mutation, query, stream } from './define.ts'
 import { Confirmation, ConnectionId, TimestampMs, TopicName } from './values.ts'
@@ -11,7 +11,10 @@ export const MAX_RESULT_ROWS = 1_000_000
 const SqlText = z.string().max(100_000, 'A query has at most 100,000 characters.')
 const RunId = z.uuid()
 
-/** The records for a query: all, the newest of each topic, or the snapshots. A topic without a snapshot is read. */
+/**
+ * Which records a query reads: all, the newest of each topic, or local snapshots of the topics. A topic without a
+ * snapshot is read from Kafka.
+ */
 export const SqlScope = z.enum(['all', 'newest', 'snapshot'])
 export type SqlScope = z.infer<typeof SqlScope>
 
@@ -39,12 +42,12 @@ export const TopicScan = z.object({
   recordCount: z.number(),
   /** Records that conditions or LIMIT exclude. */
   skippedCount: z.number(),
-  /** The index of the last of these conditions, or of the LIMIT, in the statement. */
+  /** The character offset of the last such condition, or of the LIMIT, in the statement. */
   textOffset: z.number().nullable(),
   /** False if the read relies on samples of keys or timestamps to skip records. */
   isExact: z.boolean(),
   sizeBytes: z.number().nullable(),
-  /** From the speed of the last large read. Before this read, it is a rough estimate. */
+  /** Estimated from the speed of the last large read, or from a default speed if there was none. */
   durationMs: z.number(),
   snapshot: z.object({ takenAtMs: TimestampMs, newerCount: z.number() }).nullable(),
 })
@@ -61,7 +64,7 @@ export const SqlResult = z.object({
   readBytes: z.number(),
   /** Time of the oldest snapshot that was used without a refresh. */
   snapshotAtMs: TimestampMs.nullable(),
-  /** Sentences about missing records, invalid values and fields with several types. */
+  /** Warnings about missing records, invalid values and fields with several types. */
   notes: z.array(z.string()),
 })
 export type SqlResult = z.infer<typeof SqlResult>
@@ -117,7 +120,7 @@ const errors = [
 ] as const
 const Nothing = z.object({})
 
-/** Area `sql`. If an error has a place in the statement, `detail.offset` is its index in the text. */
+/** The `sql` service. `detail.offset` of an error is its character offset in the statement, if known. */
 export const sql = {
   explain: query({
     doc: 'Checks the syntax and the tables of a statement, and estimates the records that it reads.',
@@ -129,7 +132,7 @@ export const sql = {
     doc: 'Runs one SELECT statement and stores its result. Sends the progress, and then the finished run. Only one statement runs at a time.',
     input: SqlStatement.extend({ scope: SqlScope }),
     item: z.union([SqlProgress, SqlRun]),
-    maxUnread: 1, // a busy page skips outdated progress
+    maxUnread: 1, // a busy UI skips outdated progress
     errors,
   }),
   rows: query({

@@ -27,7 +27,7 @@ export const ChangelogEntry = z.object({
 })
 export type ChangelogEntry = z.infer<typeof ChangelogEntry>
 
-/** Area `system`: the version of the app, the machine, the changelog and external links. */
+/** The `system` service: the version of the app, the machine, the changelog and external links. */
 export const system = {
   info: query({ doc: 'Version, host and machine.', input: z.object({}), output: SystemInfo, errors: [] }),
   whatsNew: query({

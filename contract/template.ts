@@ -1,8 +1,8 @@
 /**
  * Replaces template expressions such as `{{uuid}}`, `{{seq 100}}` and `{{pick a b}}` in the key, value and headers of
- * produced records. The page (for previews) and the service use the same code. The result depends only on the
- * template and on `TemplateContext`. Therefore a preview is identical to the sent record, and a run with the same
- * seed produces the same records, except for the time.
+ * produced records. The UI (for previews) and the service use the same code. The result depends only on the template
+ * and on `TemplateContext`. Therefore a preview is identical to the sent record, and a run with the same seed produces
+ * the same records, except for the time.
  */
 
 /** The input for the template expressions of one record. */

@@ -3,7 +3,7 @@ import { AppError } from './errors.ts'
 import type { RecordFilter } from './messages.ts'
 
 /**
- * Compiles the comparison of a filter. Services test complete records with it, and the page tests loaded rows.
+ * Compiles the comparison of a filter. Services test complete records with it, and the UI tests loaded rows.
  * @throws AppError invalid-input for an invalid regular expression.
  */
 export function compileTextTest({

@@ -129,7 +129,7 @@ export type CreateTopicInput = z.infer<typeof CreateTopicInput>
 
 const OneTopic = { connectionId: ConnectionId, name: z.string() }
 
-/** Area `topics`. */
+/** The `topics` service. */
 export const topics = {
   list: query({
     doc: 'Topics of a connection by name, including internal ones; at most 50,000.',

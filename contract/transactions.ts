@@ -52,9 +52,9 @@ export type Producer = z.infer<typeof Producer>
 
 /** All transactions and producers of a cluster. */
 export const TransactionOverview = z.object({
-  /** By transactional id. */
+  /** Sorted by transactional id. */
   transactions: z.array(Transaction),
-  /** By topic and partition. */
+  /** Sorted by topic and partition. */
   producers: z.array(Producer),
   /**
    * Brokers whose transactions could not be read. If this list has entries, no transaction is reported as hanging.
@@ -65,7 +65,7 @@ export const TransactionOverview = z.object({
 })
 export type TransactionOverview = z.infer<typeof TransactionOverview>
 
-/** Area `transactions`. */
+/** The `transactions` service. */
 export const transactions = {
   overview: query({
     doc: 'All transactions by transactional id, and the producers of all partitions.',

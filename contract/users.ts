@@ -14,7 +14,7 @@ export const UserName = z.string().min(1).max(1_000)
 export const ScramUser = z.object({ name: UserName, mechanisms: z.array(ScramMechanism) })
 export type ScramUser = z.infer<typeof ScramUser>
 
-/** Area `users`. Changes of users are in the area `changes`. */
+/** The `users` service. To change users, use the `changes` service. */
 export const users = {
   list: query({
     doc: 'The users with SCRAM credentials, by name. Null if the user of the connection may not list them: it needs the operation Describe on the cluster.',

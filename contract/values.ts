@@ -1,6 +1,6 @@
 /**
- * Value types of all areas. The contract uses JSON values only: 64-bit integers that do not fit a number are sent
- * as decimal digits, bytes as base64 with a limit, and times as milliseconds since the epoch.
+ * Value types shared by all services. The contract uses JSON values only: 64-bit integers that do not fit a number are
+ * sent as decimal digits, bytes as base64 with a limit, and times as milliseconds since the epoch.
  */
 import { z } from 'zod'
 
@@ -58,7 +58,7 @@ export const GroupId = z.string().max(1_024)
 
 /**
  * Confirms a change on a protected connection: any text in `ask` mode, the exact name of the object in `typed` mode.
- * The host checks the text.
+ * The back end checks the text.
  */
 export const Confirmation = z.string().max(1_024).optional()
 

@@ -1,4 +1,4 @@
-/** State of the page that survives a restart: open tabs, filters, column widths, drafts. The host stores it. */
+/** UI state that survives a restart: open tabs, filters, column widths, drafts. The back end stores it. */
 import { z } from 'zod'
 import { mutation, stream } from './define.ts'
 
@@ -8,7 +8,7 @@ export const MAX_STORED_CHARACTERS = 32 * 1024 * 1024
 /** Values by name, as JSON text. Null removes a value. */
 const StoredValues = z.record(z.string().min(1).max(1_024), z.string().max(MAX_STORED_CHARACTERS).nullable())
 
-/** Area `workspace`. */
+/** The `workspace` service. */
 export const workspace = {
   watch: stream({
     doc: 'Sends all stored values immediately, then each changed value. Also sends changes by the caller.',

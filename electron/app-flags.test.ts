@@ -27,7 +27,7 @@ describe('flags on Electron’s command line', () => {
     })
   })
 
-  it('are ignored without `--` in a checkout', () => {
+  it('are ignored without `--` in a source checkout', () => {
     expect(ownArguments(['electron', '.', '--data-dir', '/d'], false)).toEqual([])
   })
 

@@ -11,7 +11,7 @@ export interface AppFlags {
   readonly isDemoAllowed: boolean
   /** Opens neither a window nor a browser. */
   readonly isHeadless: boolean
-  /** The reason why there is no window. The page shows this text. */
+  /** The reason why there is no window. The UI shows this text. */
   readonly notice: string | null
   readonly isHelp: boolean
   readonly isVersion: boolean

@@ -9,7 +9,7 @@ function settingsOf(...argv: string[]): ClusterSettings {
 }
 
 describe('the flags of the cluster command', () => {
-  it('have the default values of the help text, and do not change the controllers of an existing data directory', () => {
+  it('use the documented defaults, and keep the controllers of an existing data directory', () => {
     expect(settingsOf()).toMatchObject({ brokers: 3, port: 9_092, racks: [], controlPort: null })
     expect(settingsOf()).toMatchObject({ controllers: undefined, combined: undefined })
     expect(settingsOf('--combined', '--controllers', '3')).toMatchObject({ controllers: 3, combined: true })

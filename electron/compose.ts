@@ -75,7 +75,7 @@ export interface App {
   readonly runTerminalQuery: RunTerminalQuery
   /** Accepts the queries of `npm run sql`. The app also works if this fails. */
   serveTerminal(): Promise<void>
-  /** Starts the local cluster if the settings request it. If the start fails, the page shows the error. */
+  /** Starts the local cluster if the settings request it. If the start fails, the UI shows the error. */
   startLocalCluster(): Promise<void>
   dispose(): Promise<void>
 }
@@ -270,6 +270,6 @@ function readChangelog(): string {
   try {
     return fs.readFileSync(path.join(APP_ROOT, 'CHANGELOG.md'), 'utf8')
   } catch {
-    return '' // the file is missing, so the page shows no changes
+    return '' // the file is missing, so the UI shows no changes
   }
 }

@@ -1,4 +1,4 @@
-/** Starts the app without Electron. The HTTP host serves the page and the services. */
+/** Starts the app without Electron. The HTTP host serves the UI and the services. */
 import path from 'node:path'
 import { DataDirectoryError, systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
@@ -14,7 +14,7 @@ import { createHeadlessPlatform, openInBrowser } from './platform/headless/headl
 import { openAppLogger } from './platform/log-file.ts'
 import { readVersion } from './platform/version.ts'
 
-/** The built page. */
+/** The built UI. */
 const PAGE_DIRECTORY = path.join(APP_ROOT, 'dist', 'renderer')
 
 async function main(flags: AppFlags): Promise<void> {

@@ -48,7 +48,7 @@ interface IntegerLimits {
   readonly name: string
   readonly min: number
   readonly max: number
-  /** The condition for the limits, printed after the range. For example ` with 9 brokers`. */
+  /** Text that explains the limits, printed after the range. For example ` with 9 brokers`. */
   readonly condition?: string
 }
 

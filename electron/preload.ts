@@ -1,4 +1,4 @@
-/** Passes one MessagePort to the page for each request. The page has no other access to Electron. */
+/** Passes one MessagePort to the UI for each request. The UI has no other access to Electron. */
 import { contextBridge, ipcRenderer } from 'electron'
 
 const CONNECT_CHANNEL = 'loupe:connect'

@@ -27,7 +27,7 @@ async function main(): Promise<number> {
 
 async function* run(flags: SqlFlags, signal: AbortSignal): AsyncGenerator<TerminalOutput> {
   const { address, dataDirectory } = flags
-  // npm changes the directory, and keeps the directory of the user in INIT_CWD.
+  // npm changes the working directory and saves the original one in INIT_CWD.
   const query = TerminalQuery.safeParse({ ...flags, filesFolder: process.env['INIT_CWD'] ?? process.cwd() })
   if (!query.success) throw new UsageError(query.error.issues[0]?.message ?? '')
   const local = readLocalAddress(dataDirectory)
@@ -44,7 +44,7 @@ async function* run(flags: SqlFlags, signal: AbortSignal): AsyncGenerator<Termin
   yield* runWithoutApp(query.data, { address: target, dataDirectory, signal })
 }
 
-/** Resolves when the text is written, so that a slow reader limits the memory. */
+/** Resolves when the text is written, so that a slow reader applies backpressure. */
 function print(text: string): Promise<unknown> {
   return new Promise((resolve) => process.stdout.write(text, resolve))
 }

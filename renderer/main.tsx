@@ -8,7 +8,7 @@ import { openWebSocketTransport, socketUrl, takeToken } from './bridge/websocket
 const root = document.getElementById('root')
 if (root !== null) createRoot(root).render(<App link={chooseLink()} />)
 
-/** In Electron, the page receives a message port. In a browser, it connects to the host that served the page. */
+/** In Electron, the UI receives a message port. In a browser, it connects to the host that served the UI. */
 function chooseLink(): HostLink {
   if (readPreload(window) !== null) {
     document.documentElement.dataset['host'] = 'electron'

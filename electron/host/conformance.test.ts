@@ -175,7 +175,7 @@ describe.each([
 
   it('rejects input that does not match the schema', async () => {
     const { handle } = await start()
-    // A page of another version might send this input.
+    // A different version of the UI might send this input.
     const call = handle.client.numbers.double({ value: 'two' as unknown as number })
     await expect(call).rejects.toMatchObject({ code: 'invalid-input', detail: { path: 'value' } })
   })

@@ -82,7 +82,7 @@ function upgradeRequest(token: string): string {
 }
 
 describe('the local HTTP host', () => {
-  it('serves the page with a strict content security policy', async () => {
+  it('serves the UI with a strict content security policy', async () => {
     await expect(get('/')).resolves.toEqual({ status: 200, body: '<p>page</p>' })
   })
 

@@ -1,7 +1,7 @@
 /**
- * Serves the page and the services on 127.0.0.1, without Electron. A WebSocket must come from the page of this server
- * and have the token of this start. All programs on this machine can read the static files, because the files contain
- * no data.
+ * Serves the UI and the services on 127.0.0.1, without Electron. A WebSocket must have this server as its origin and
+ * send the token generated at startup. All programs on this machine can read the static files, because the files
+ * contain no data.
  */
 import { randomBytes } from 'node:crypto'
 import fs from 'node:fs'
@@ -20,10 +20,10 @@ import { type ServeOptions, serveTransport } from './rpc-server.ts'
 /** Path of the WebSocket. */
 const RPC_PATH = '/rpc'
 
-/** Largest message from a page: a produced value as base64 and its envelope. */
+/** Largest message from the UI: a produced value as base64 and its envelope. */
 const MAX_MESSAGE_BYTES = 96 * MIB
 
-/** Maximum number of open pages. */
+/** Maximum number of connected browser tabs. */
 const MAX_PAGES = 32
 
 /** Maximum number of connections. A browser opens six connections for files, and one for the WebSocket. */
@@ -61,7 +61,7 @@ export interface HttpHost {
 export interface HttpHostOptions<C extends Contract> extends ServeOptions<C> {
   /** 0 selects a free port. */
   readonly port: number
-  /** Folder of the built page. */
+  /** Folder of the built UI. */
   readonly pageDirectory: string
 }
 
@@ -105,7 +105,7 @@ export async function openHttpHost<C extends Contract>(options: HttpHostOptions<
   }
 }
 
-/** @throws HttpError when the page may not open a WebSocket. */
+/** @throws HttpError when the UI may not open a WebSocket. */
 function checkPage(
   message: http.IncomingMessage,
   { token, openPages }: { readonly token: string; readonly openPages: number },
@@ -144,8 +144,8 @@ async function readFile(file: string): Promise<Buffer | null> {
 }
 
 /**
- * Maximum number of queued bytes for a page that does not read. Above this limit, the connection is closed. The page
- * may connect again.
+ * Maximum number of queued bytes for a client that does not read. Above this limit, the connection is closed. The
+ * client may connect again.
  */
 const MAX_BUFFERED_BYTES = 256 * MIB
 

@@ -1,5 +1,5 @@
 /**
- * The Electron host: one MessageChannel per window. The preload script of a trusted page requests a port; all
+ * The Electron host: one MessageChannel per window. The preload script of a trusted window requests a port; all
  * messages use that port.
  */
 import { type IpcMainEvent, ipcMain, MessageChannelMain } from 'electron'

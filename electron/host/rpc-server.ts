@@ -155,7 +155,7 @@ function parseInput(entry: Entry, input: unknown): unknown {
   throw new AppError('invalid-input', issue?.message ?? 'The input is invalid.', { detail: { path } })
 }
 
-/** A result that does not match the schema is a bug. Report it here instead of breaking the page. */
+/** A result that does not match the schema is a bug. Report it here instead of breaking the UI. */
 function parseOutput(
   schema: { safeParse: Entry['input']['safeParse'] },
   output: unknown,

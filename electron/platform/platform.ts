@@ -1,4 +1,4 @@
-/** Desktop functions. Services use this interface instead of Electron. */
+/** Operating system integration. Services use this interface instead of Electron. */
 
 /** Encrypts the passwords of connections. */
 export interface SecretCipher {
@@ -15,7 +15,7 @@ export interface Platform {
   readonly electronVersion: string | null
   /** Absolute path of the data directory, which exists. */
   readonly dataDirectory: string
-  /** A sentence about a missing function, for example why there is no window. Null if there is nothing to report. */
+  /** A sentence about a missing feature, for example why there is no window. Null if there is nothing to report. */
   readonly notice: string | null
   readonly secretCipher: SecretCipher
   /** Shows a desktop notification. Null outside Electron. */

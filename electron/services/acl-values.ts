@@ -1,4 +1,4 @@
-/** Converts ACLs between the numbers of Kafka's protocol and the names of the contract. */
+/** Converts ACLs between Kafka's numeric protocol codes and the names that the UI uses. */
 import {
   ALL_OPERATIONS,
   type Acl as KafkaAcl,
@@ -23,7 +23,7 @@ export function toKafkaAcl(acl: Acl): KafkaAcl {
   }
 }
 
-/** Returns null if the ACL has a value that only later releases of Kafka have. */
+/** Returns null if the ACL uses a code from a newer Kafka release. */
 export function fromKafkaAcl(acl: KafkaAcl): Acl | null {
   const { operation, permission, pattern } = Acl.shape
   const resourceType = AclResourceType.options.find((name) => RESOURCE[name] === acl.resourceType)

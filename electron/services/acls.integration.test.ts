@@ -107,7 +107,7 @@ describe('the list of ACLs', () => {
     await apply({ type: 'deleteAcl', acl: acl({ permission: 'DENY' }) })
   })
 
-  it('needs the operation Describe on the cluster', async () => {
+  it('requires the Describe permission on the cluster', async () => {
     expect(await list(anonymous)).toEqual({ state: 'denied' })
     await apply({ type: 'createAcl', acl: onCluster })
     // The broker applies the new ACL when it has fetched it from the controller.
@@ -132,7 +132,7 @@ describe('the list of ACLs', () => {
 })
 
 describe('changes of ACLs', () => {
-  it('have a command of kafka-acls, and can be undone', async () => {
+  it('show the equivalent kafka-acls command, and can be undone', async () => {
     const creation = {
       type: 'createAcl',
       acl: acl({ operation: 'DESCRIBE_CONFIGS', host: '10.0.0.4' }),
@@ -155,7 +155,7 @@ describe('changes of ACLs', () => {
     await expect.poll(() => list(admin)).toMatchObject({ acls: [] })
   })
 
-  it('need the confirmation of the connection', async () => {
+  it('require a confirmation on a protected connection', async () => {
     const { authority, username, password } = cluster.client ?? { authority: '', username: '', password: '' }
     const security = {
       ...NO_CONNECTION_SECURITY,
@@ -177,7 +177,7 @@ describe('changes of ACLs', () => {
   })
 })
 
-it('decides like the broker', async () => {
+it('gives the same result as the broker', async () => {
   const { admin: kafka } = connections.client(admin)
   await kafka.createTopics(
     ['orders.eu', 'orders.us'].map((name) => ({ name, partitionCount: 1, replicationFactor: 1 })),
@@ -272,7 +272,7 @@ it('sets a quota and undoes the change', async () => {
   await expect.poll(listQuotas).toEqual([])
 })
 
-it('names the operation that a denied call needs', async () => {
+it('names the missing permission when a call is denied', async () => {
   const name = 'guarded'
   await connections
     .client(admin)

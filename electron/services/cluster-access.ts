@@ -1,6 +1,6 @@
 /**
- * Gives services access to clusters: a client for each connection, a guard that checks every change, and messages for
- * Kafka errors. The connections service implements it.
+ * Gives services access to clusters: a client for each connection, read-only and confirmation checks for every change,
+ * and messages for Kafka errors. The connections service implements it.
  */
 
 import { type ClientAccess, type KafkaClient, KafkaError } from '#broker'
@@ -14,7 +14,7 @@ import { commandConfigOf, shellCommand } from '#contract/shell-command'
 import type { ConnectionId } from '#contract/values'
 import { asSentence } from './sentence.ts'
 
-/** A change that the guard must allow. */
+/** A change that must pass the connection's read-only and confirmation checks. */
 export interface GuardedChange {
   readonly connectionId: ConnectionId
   /** The change as text, for example `delete topic`. */
@@ -49,11 +49,11 @@ export interface ActivityRecord {
   readonly after: string | null
   /** Null when the change succeeded. */
   readonly error: string | null
-  /** The equivalent command of Kafka's tools. */
+  /** The equivalent Kafka CLI command. */
   readonly command: string | null
   /** The change that restores the previous value. */
   readonly undo?: ClusterChange | null
-  /** The applied change. If an earlier entry has it as `undo`, this entry marks that entry as undone. */
+  /** The applied change. An earlier entry whose `undo` equals it is marked as undone. */
   readonly change?: ClusterChange
 }
 
@@ -81,7 +81,7 @@ export interface LoggedChange<T> extends GuardedChange {
   }
 }
 
-/** Checks whether the guard allows the change, makes the change, and writes the result to the activity log. */
+/** Runs the read-only and confirmation checks, makes the change, and writes the result to the activity log. */
 export async function makeChange<T>(
   access: ClusterAccess,
   change: LoggedChange<T>,
@@ -109,7 +109,7 @@ export async function makeChange<T>(
   }
 }
 
-/** Returns a command of Kafka's tools for a POSIX shell: the tool, the bootstrap servers, and the other arguments. */
+/** Returns a Kafka CLI command for a POSIX shell: the tool, the bootstrap servers, and the other arguments. */
 export function kafkaCommand(
   { bootstrapServers, securityFolder }: Pick<ClusterAddress, 'bootstrapServers' | 'securityFolder'>,
   [tool = '', ...args]: readonly string[],

@@ -1,4 +1,4 @@
-/** Converts the configs of a DescribeConfigs response for the contract. */
+/** Converts the configs of a DescribeConfigs response for the UI. */
 import type { ConfigDescription } from '#broker'
 import type { ConfigEntry, ConfigSource } from '#contract/brokers'
 
@@ -26,7 +26,7 @@ const TYPES = [
   'PASSWORD',
 ] as const
 
-/** By name. */
+/** Sorted by name. */
 export function toConfigEntries(configs: readonly ConfigDescription[]): ConfigEntry[] {
   return [...configs].sort((a, b) => a.name.localeCompare(b.name)).map(toConfigEntry)
 }

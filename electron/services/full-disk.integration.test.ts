@@ -1,4 +1,4 @@
-/** A full disk under the database. The disk is a small file system in memory, which only root can mount. */
+/** Tests the database on a full disk. The disk is a small tmpfs, which only root can mount. */
 import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
 import os from 'node:os'
@@ -39,7 +39,7 @@ describe.runIf(disk !== null)('a full disk', () => {
     fs.rmdirSync(dataDirectory)
   })
 
-  it('loses samples, but no snapshot of offsets, and stores samples again when there is space', async () => {
+  it('loses samples but keeps offset snapshots, and resumes when space is free', async () => {
     const filler = path.join(dataDirectory, 'filler')
     fs.writeFileSync(filler, Buffer.alloc(8_000_000))
     const store = new HistoryStore(database)

@@ -47,7 +47,7 @@ export async function readGroupsWithOffsets(
   })
 }
 
-/** Returns the offsets by group id. Share groups have another API than groups with committed offsets. */
+/** Returns the offsets by group id. Share groups use a different API from groups with committed offsets. */
 export async function readOffsetsOfGroups(
   client: KafkaClient,
   groupIds: { readonly committed: readonly string[]; readonly shared: readonly string[] },

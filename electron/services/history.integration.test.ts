@@ -63,7 +63,7 @@ describe('the sampler', () => {
     const range = { fromMs: clock.nowMs() - 60_000, toMs: clock.nowMs() + 1_000, pointCount: 2 }
     const [orders] = await service.topics({ connectionId, topics: ['orders'], ...range }, context())
     expect(Math.max(...(orders ?? []).map(Number))).toBeGreaterThan(0)
-    // A sample of 5 s does not cause a pause of 100 s.
+    // One slow sample (5 s) must not trigger the back-off (100 s).
     clock.advance(1.5 * SAMPLE_INTERVAL_MS)
     await expect.poll(sampleCount).toBe(3)
     const slowSampleMs = clock.nowMs()

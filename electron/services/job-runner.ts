@@ -1,4 +1,4 @@
-/** Starts jobs: long tasks that run in the host, with progress. The jobs service implements it. */
+/** Starts jobs: long tasks that run in the back end, with progress. The jobs service implements it. */
 import type { ConnectionId } from '#contract/values'
 
 export interface JobContext {

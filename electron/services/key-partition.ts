@@ -4,7 +4,7 @@ import { partitionOfKey } from '#broker'
 import type { KeyPartitioner } from '#contract/messages'
 
 /**
- * Minimum number of different keys. A partitioner is detected only if it returns the right partition for all of them.
+ * Minimum number of distinct keys. A partitioner is detected only if it returns the right partition for all of them.
  */
 const MIN_SAMPLES = 8
 

@@ -101,7 +101,7 @@ function endOfValue(text: string, start: number): number {
 
 const ESCAPES: Readonly<Record<string, string>> = { b: '\b', f: '\f', n: '\n', r: '\r', t: '\t' }
 
-/** Decodes a JSON string. Unlike `JSON.parse`, accepts a string without its end. */
+/** Decodes a JSON string. Unlike `JSON.parse`, accepts an unterminated string. */
 function contentOf(token: string): string {
   return token
     .slice(1, token.endsWith('"') ? -1 : undefined)

@@ -96,7 +96,7 @@ describe('the collector', () => {
         await producer.send({ topic: 'orders', partition: 0, key: null, value: Buffer.alloc(32) })
       await nextSample()
     }
-    // A batch with this record has 100 bytes.
+    // A batch with this record is 100 bytes long.
     expect(await lastValues({ metric: 'bytes_in', by: 'node' }, 2)).toEqual([
       [null, 200],
       [null, 200],
@@ -125,7 +125,7 @@ describe('the collector', () => {
     }
   })
 
-  it('marks a config change, and shows no gap between two readings of a size', async () => {
+  it('marks a config change, and shows no gap between two log size samples', async () => {
     const { admin } = connections.client(connectionId)
     await admin.alterConfigs({ type: 'topic', name: 'orders' }, [
       { name: 'retention.ms', operation: 'set', value: '777000' },
@@ -139,7 +139,7 @@ describe('the collector', () => {
     expect(await lastValues({ metric: 'broker_size', by: 'none' }, 1)).toEqual([[expect.any(Number)]])
   })
 
-  it('explains an endpoint that is wrong, gone or slow', async () => {
+  it('reports an invalid, unreachable or slow endpoint', async () => {
     reply = { body: '<html>' }
     await expect(add('x', 'jolokia', fakeUrl())).rejects.toThrow('did not respond like Jolokia')
     await expect(add('x', 'prometheus', fakeUrl())).rejects.toThrow('no Prometheus metrics')
@@ -176,7 +176,7 @@ describe('the collector', () => {
     expect(await lastValues({ metric: 'brokers', by: 'none' }, 3)).toEqual([[1, 1, 1]])
   })
 
-  it('sends an alert while samples cannot be stored, and stores no secret as text', async () => {
+  it('sends an alert while samples cannot be stored, and stores no secret in plain text', async () => {
     const alerts = collector.alerts.service
     await alerts.setWebhook({ connectionId, url: fakeUrl() }, context)
     await alerts.saveRule(

@@ -26,7 +26,7 @@ beforeAll(async () => {
 })
 afterAll(() => fixture.stop())
 
-/** Each test has its own topic, and a group in the middle of its two partitions. */
+/** Each test has its own topic, and a group that has read half of both partitions. */
 beforeEach(async () => {
   testCount += 1
   topic = `orders${testCount}`

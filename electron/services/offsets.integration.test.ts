@@ -124,7 +124,7 @@ describe('a plan', () => {
     )
   })
 
-  it('writes a file for offsets that no option of the tool selects', async () => {
+  it('uses a CSV file if no command-line option can express the offsets', async () => {
     const moved = [{ topic: 'orders', partition: 1, offset: 9 }]
     const { command, file } = await plan('planned', { type: 'earliest' }, { moved })
     expect(command).toContain('--from-file offsets.csv')

@@ -60,12 +60,12 @@ export function decoderFor(format: PayloadFormat): Decoder {
   }
 }
 
-/** Returns true if the bytes of a payload are the text that the page shows. */
+/** Returns true if the UI shows payloads of this format as plain UTF-8. */
 export function isUtf8(format: PayloadFormat): boolean {
   return format === 'auto' || format === 'text'
 }
 
-/** Returns the bytes of the text that the page shows. */
+/** Returns the bytes of the text that the UI shows. */
 export function decodedBytes(bytes: Buffer | null, format: PayloadFormat): Buffer | null {
   if (bytes === null || format === 'auto' || format === 'text') return bytes
   return Buffer.from(decodeAs(bytes, format) ?? hexText(bytes))

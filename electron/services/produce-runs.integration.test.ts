@@ -66,7 +66,7 @@ async function runInput(topic: string, change: Partial<RunInput> = {}): Promise<
 
 type Status = z.input<typeof RunStatus>
 
-/** Waits until the run of a topic fulfils the condition. Returns its state. */
+/** Waits until the run of a topic satisfies the condition. Returns its state. */
 async function stateOf(topic: string, isExpected: (status: Status) => boolean): Promise<Status> {
   const stop = new AbortController()
   for await (const status of producing.watchRun({ connectionId, topic }, { signal: stop.signal })) {

@@ -1,4 +1,4 @@
-/** Reads offsets for a page. A partition without a leader must not delay the others. */
+/** Reads offsets for the UI. A partition without a leader must not delay the others. */
 import { type KafkaClient, KafkaError } from '#broker'
 
 /** Timeout for a leader that does not respond. The rows of its partitions then have an error. */

@@ -1,6 +1,6 @@
 /**
- * Tests records whose timestamps are not in milliseconds, with a real cluster. The page must show the exact value of
- * the producer.
+ * Tests records whose timestamps are not in milliseconds, with a real cluster. The UI must show the exact value of the
+ * producer.
  */
 import fs from 'node:fs'
 import os from 'node:os'

@@ -94,7 +94,7 @@ export class RegistryReader {
     return names.filter((name) => name !== '').sort()
   }
 
-  /** The level that a subject, a context or the registry (null) has itself. Null if it has none. */
+  /** The level set directly on a subject, a context or the registry (pass null). Returns null if none is set. */
   async ownLevel(subject: string | null, signal: AbortSignal): Promise<CompatibilityLevel | null> {
     const path = subject === null ? 'config' : `config/${encodeURIComponent(subject)}`
     return orNull(this.client.request(ConfigReply, { path, signal }))
@@ -105,7 +105,7 @@ export class RegistryReader {
     return (await this.ownLevel(null, signal)) ?? 'BACKWARD'
   }
 
-  /** The level in force for a subject. */
+  /** The effective compatibility level for a subject. */
   async level(
     subject: string,
     signal: AbortSignal,
@@ -138,7 +138,7 @@ export class RegistryReader {
     return numbers.toSorted((a, b) => a - b)
   }
 
-  /** Reads a version, also after a soft delete. @throws AppError not-found. */
+  /** Reads a version, even after a soft delete.  @throws AppError not-found. */
   version(subject: string, version: number): Promise<RegisteredVersion> {
     const key = `${version} ${subject}`
     const cached = this.#versions.get(key)

@@ -1,7 +1,7 @@
 /**
- * The decoders for the schemas of one registry. Records are decoded without waiting, so a schema is loaded before. A
- * failure is remembered for a short time: thousands of records with an unknown id cause one request, and a registry that
- * does not respond delays the records only once.
+ * The decoders for the schemas of one registry. Decoding is synchronous, so each schema must be loaded first. A failure
+ * is cached for a short time: thousands of records with an unknown id cause one request, and a registry that does not
+ * respond delays the records only once.
  */
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
@@ -28,7 +28,7 @@ const FAILURE_LIFETIME_MS = 30_000
 const OUTAGE_LIFETIME_MS = 10_000
 
 /**
- * Maximum number of remembered failures. After more failures, further ids are not requested: the payloads are probably
+ * Maximum number of cached failures. After more failures, further ids are not requested: the payloads are probably
  * binary data that only looks like a payload with a schema.
  */
 const MAX_FAILURES = 50

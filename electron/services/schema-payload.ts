@@ -1,4 +1,4 @@
-/** Finds and decodes payloads with a schema of the registry. */
+/** Finds and decodes payloads that use a registered schema. */
 import { describeError } from '#broker/base/logger'
 import { readSchemaFrame, SCHEMA_HEADERS, type SchemaKey } from '#broker/serde/schema-frame'
 import { RecordCursor, RecordView, readRecord } from '#broker/wire/record'
@@ -10,7 +10,7 @@ export type PayloadPart = 'key' | 'value'
 export interface SchemaPayload {
   readonly key: SchemaKey
   readonly bytes: Buffer
-  /** The whole key or value. The page shows these bytes if they cannot be decoded. */
+  /** The whole key or value. The UI shows these bytes if they cannot be decoded. */
   readonly shownBytes: Buffer
   /** True if the id is in a header and not in the payload. */
   readonly isInHeader: boolean
@@ -22,7 +22,7 @@ export type SchemaText = { readonly key: SchemaKey } & (
   | { readonly reason: string }
 )
 
-/** The end of the names of the headers that contain a schema id. */
+/** The name suffix of the headers that contain a schema id. */
 const HEADER_MARK = Buffer.from('_schema_id')
 
 /** Returns null for a payload without the id of a schema. */
@@ -59,8 +59,9 @@ function hasSchemaHeader({ headerCount, bytes, headersStart, end }: RecordView):
 const NO_CONTEXT = { baseOffset: 0, baseTimestampMs: 0, logAppendTimeMs: 0 }
 
 /**
- * Returns true if a record in the decompressed bytes of a batch can have a schema. This is much faster than decoding the
- * records. @throws KafkaError CORRUPT_MESSAGE.
+ * Returns true if a decompressed batch may contain a record with a schema id. This is much faster than decoding the
+ * records.
+ * @throws KafkaError CORRUPT_MESSAGE.
  */
 export function hasSchemaPayloads(bytes: Buffer): boolean {
   const cursor = new RecordCursor(bytes, 0, bytes.length)

@@ -182,7 +182,7 @@ describe('payloads with a schema', () => {
     expect((await get(6)).value.schema).toMatchObject({ key: 1, isInHeader: true })
   })
 
-  it('are produced with the same bytes, and errors have their place', async () => {
+  it('are produced with identical bytes, and errors include their position', async () => {
     const schemas = createSchemaCache(systemRuntime.clock)(addressOf())
     const input = (text: string, id = 1) => ({ type: 'text', text, schema: { id, message: null } }) as const
     const encode = await openPayloadEncoder([input('')], schemas)

@@ -1,4 +1,4 @@
-/** Tests the area `schemas` with a real cluster and its registry. */
+/** Tests the `schemas` service with a real cluster and its registry. */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -108,7 +108,7 @@ describe('the area schemas', () => {
     await expect(search('nothing')).resolves.toEqual([])
   })
 
-  it('checks a draft for all levels, with the place, the reason and a correction', async () => {
+  it('checks a draft against all levels, and reports the position, the reason and a fix', async () => {
     const draft = record('Address', zip, { name: 'city', type: 'string' })
     const check = await schemas.check({ connectionId, subject: 'address', draft }, context())
     if (check.type !== 'valid') throw new AppError('internal', check.message)

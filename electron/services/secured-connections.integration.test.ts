@@ -1,4 +1,4 @@
-/** The app connects to a secured cluster, as to a cluster of a company. */
+/** Tests connections to a secured remote cluster. */
 
 import { once } from 'node:events'
 import fs from 'node:fs'
@@ -149,14 +149,14 @@ describe('a connection to a secured cluster', () => {
     await expect((async () => describeBy(id))()).rejects.toThrow(expected)
   })
 
-  it('is not checked again after a wrong password, because this could lock the user', async () => {
+  it('is not checked again after a wrong password, because this could lock the account', async () => {
     const id = await save('rejected', { security: scram(), secrets: { password: 'wrong' } })
     const state = await connections.service.retry({ connectionId: id }, context())
     expect(state).toMatchObject({ state: 'failed', nextCheckMs: null })
     expect(() => connections.client(id)).toThrow(/did not accept the credentials/)
   })
 
-  it('uses another address than the advertised one', async () => {
+  it('overrides an advertised address', async () => {
     const advertised = 'broker.internal.example:9093'
     const security = { ...scram(), addresses: { [advertised]: cluster.bootstrap } }
     const secrets = { password: client.password }
@@ -231,7 +231,7 @@ describe('the connection test', () => {
 const saveAdmin = (name: string, change: Partial<ConnectionSecurity> = {}) =>
   save(name, { security: { ...scram(), ...change }, secrets: { password: client.password } })
 
-it('exports connections, and imports them with their passwords only with the passphrase', async () => {
+it('exports connections, and requires the passphrase to import their passwords', async () => {
   await connections.service.duplicate({ connectionId: await saveAdmin('moved') }, context())
   const exportWith = async (passphrase: string) =>
     fs.readFileSync(
@@ -260,7 +260,7 @@ it('exports connections, and imports them with their passwords only with the pas
   ).toEqual([])
 })
 
-it('adds the client settings to shown commands', async () => {
+it('adds the client settings to the displayed CLI commands', async () => {
   const address = connections.address(await saveAdmin('commands'))
   expect(kafkaCommand(address, ['kafka-acls.sh', '--list'])).toContain(
     '--command-config ./client.properties --list',
@@ -405,7 +405,7 @@ it('writes allowed and denied requests to the audit log', async () => {
   expect(await exported()).not.toContain('loupe-internal')
 })
 
-it('reaches the brokers through an SSH server, and explains why it cannot', async ({ skip }) => {
+it('reaches the brokers through an SSH server, and explains SSH failures', async ({ skip }) => {
   const restore = useSshServer(fs.mkdtempSync(file('ssh-'))) ?? skip(NO_SSH_SERVER)
   onTestFinished(restore)
   const id = await saveAdmin('ssh', { proxy: 'ssh://bastion' })
@@ -436,7 +436,7 @@ it('reaches the brokers through an SSH server, and explains why it cannot', asyn
     })
   }
   const registry = registryWith({ proxy: 'ssh://bastion' }, { registryPassword: tokenOf('admin') })
-  restore() // as in a worker thread, only the settings contain the environment of ssh
+  restore() // ssh must get its environment from the settings, as in a worker thread
   expect(await outcomeOf(registry)).toBe('ok')
 })
 
@@ -473,5 +473,5 @@ it.each([
 async function listen(server: net.Server): Promise<string> {
   await once(server.listen(0, '127.0.0.1'), 'listening')
   onTestFinished(() => void server.close())
-  return `127.0.0.1:${(server.address() as AddressInfo).port}` // the server uses TCP
+  return `127.0.0.1:${(server.address() as AddressInfo).port}` // the cast is safe for a TCP server
 }

@@ -8,7 +8,7 @@ describe('asSentence', () => {
     ['It failed. ', 'It failed.'],
     ['Did it?', 'Did it?'],
     ['still waiting…', 'still waiting…'],
-  ])('ends %j once', (text, sentence) => {
+  ])('ends %j with exactly one full stop', (text, sentence) => {
     expect(asSentence(text)).toBe(sentence)
   })
 })

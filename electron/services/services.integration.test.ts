@@ -1,4 +1,4 @@
-/** Tests the services with a real cluster, with the same calls as the page. */
+/** Tests the services with a real cluster, with the same calls as the UI. */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'

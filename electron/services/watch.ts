@@ -1,7 +1,7 @@
 /** Streams of changing values and of events. */
 
 /**
- * Returns the value of `read()` immediately and after each change, until `signal` aborts. A slow reader receives only
+ * Yields the value of `read()` immediately and after each change, until `signal` aborts. A slow reader receives only
  * the latest value.
  */
 export async function* watchValue<T>(
@@ -37,7 +37,7 @@ export async function* watchValue<T>(
 /** Maximum number of buffered events for a slow reader. The oldest events are dropped first. */
 export const MAX_PENDING_EVENTS = 5_000
 
-/** Returns every event until `signal` aborts. */
+/** Yields every event until `signal` aborts. */
 export async function* watchEvents<T>(
   subscribe: (listener: (event: T) => void) => () => void,
   signal: AbortSignal,

@@ -1,7 +1,6 @@
 /**
- * The app's embedded database: DuckDB, in one file of the data directory. DuckDB is a native module that
- * starts threads. It is loaded at the first use. If it cannot be loaded, only functions that need the
- * database fail.
+ * The app's embedded database: DuckDB, in one file of the data directory. DuckDB is a native module that starts
+ * threads. It is loaded at the first use. If it cannot be loaded, only features that need the database fail.
  */
 import fs from 'node:fs'
 import path from 'node:path'

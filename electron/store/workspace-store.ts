@@ -1,6 +1,6 @@
 /**
- * Stores values of the page on disk, with one file per value. So a small change writes a small file, and a damaged
- * file affects only one value. Writes are asynchronous, in order, and replace files atomically.
+ * Stores UI state on disk, with one file per value. So a small change writes a small file, and a damaged file affects
+ * only one value. Writes are asynchronous, in order, and replace files atomically.
  */
 import { createHash } from 'node:crypto'
 import fs from 'node:fs/promises'
@@ -29,7 +29,7 @@ export class WorkspaceStore {
   readonly #directory: string
   readonly #logger: Logger
   /**
-   * The values in the order of their last change. A removed value remains as null for a while, so that every page is
+   * The values in the order of their last change. A removed value remains as null for a while, so that every window is
    * notified.
    */
   readonly #entries = new Map<string, StoredValue>()

@@ -1,4 +1,7 @@
-/** Runs a query with the services of the app in a temporary directory, so that the app can start at any time. */
+/**
+ * Runs a query with the services of the app in a temporary directory, so that it does not lock the app's data
+ * directory.
+ */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'

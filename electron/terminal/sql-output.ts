@@ -37,7 +37,7 @@ export function outputFormat(
   return { start: line(names) + line(widths.map((width) => '-'.repeat(width))), row: line, end: '' }
 }
 
-/** NULL is an empty field. An empty text has quotes. */
+/** NULL is an empty field. An empty string is quoted. */
 function csvLine(row: SqlRow): string {
   return `${row.map((value) => (value !== null && /^$|[",\r\n]/.test(value) ? `"${value.replaceAll('"', '""')}"` : (value ?? ''))).join(',')}\n`
 }

@@ -1,6 +1,6 @@
 /**
- * The port on 127.0.0.1 on which the open app runs the queries of `npm run sql`. Passwords stay in the app. A request needs
- * the token of this start. The response has one line of JSON for each `TerminalOutput`.
+ * The loopback port through which `npm run sql` runs queries in the running app, so that passwords stay in the app.
+ * Requests need the token that the app generated at startup. The response is one JSON line per `TerminalOutput`.
  */
 import { randomBytes } from 'node:crypto'
 import type http from 'node:http'

@@ -15,7 +15,7 @@ export const TEXTS = [
   'A\u0001bc',
   'a, b: {c}',
   'kg',
-  '\u212ag', // its lower-case letters are ASCII
+  '\u212ag', // these letters become ASCII in lower case
 ] as const
 
 /** A schema, and the payloads that it describes. */

@@ -32,7 +32,7 @@ export function connectionsIn(dataDirectory: string, recordActivity: RecordActiv
   })
 }
 
-/** Saves a production connection with the given guard. */
+/** Saves a production connection with the given protection mode. */
 export async function saveConnection(
   connections: Connections,
   bootstrapServers: string,

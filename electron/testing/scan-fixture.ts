@@ -1,4 +1,4 @@
-/** A client over scripted partitions with real batches, for tests of scans. */
+/** A fake client with simulated partitions with real batches, for tests of scans. */
 import { KafkaError } from '#broker'
 import { encodeBatch } from '#broker/wire/record-batch-records'
 import type { ScanInput } from '#contract/messages'
@@ -32,7 +32,7 @@ export function clientOn(partitions: FakePartition[], fetchPartitions = { count:
             },
           ],
         ]),
-      }) as never, // the parts of it that a scan looks at
+      }) as never, // safe: a scan uses only these members
     admin: {
       listGroupOffsets: async () => [],
       listOffsets: async (wanted) =>
@@ -85,7 +85,7 @@ export const timeouts: (() => void)[] = []
 
 /** Reads all partitions, oldest records first. */
 export const INPUT: ScanInput = {
-  connectionId: 'c' as ScanInput['connectionId'], // an id like any other
+  connectionId: 'c' as ScanInput['connectionId'], // any string is a valid id
   topic: 't',
   from: { type: 'earliest' },
   partitions: [],

@@ -7,7 +7,7 @@ export const NO_SSH_SERVER = 'SKIPPED: LOUPE_SSHD is not set to the path of sshd
 
 /**
  * Makes `ssh` use new keys in `folder`. It knows only the host `bastion`. Returns the function that restores the PATH,
- * or null without a server.
+ * or null if sshd is not installed.
  */
 export function useSshServer(folder: string): (() => void) | null {
   const { LOUPE_SSHD: server, PATH: previousPath } = process.env

@@ -1,6 +1,5 @@
 /**
- * The main window: sandboxed, isolated and limited to Loupe's own page. Its size and position are stored between
- * starts.
+ * The main window: sandboxed, isolated and limited to Loupe's own UI. Its size and position are stored between starts.
  */
 import path from 'node:path'
 import { BrowserWindow, session, shell } from 'electron'

@@ -1,14 +1,14 @@
 /**
- * Serves the built page in Electron from `file:` URLs, with the same content security policy as over HTTP. Other
- * files are not available. The page does not use a custom scheme, because a scheme must be registered before the app
- * is ready. ES modules cannot guarantee this.
+ * Serves the built UI in Electron from `file:` URLs, with the same content security policy as over HTTP. Other files
+ * are not available. The UI does not use a custom scheme, because a scheme must be registered before the app is ready.
+ * ES modules cannot guarantee this.
  */
 import path from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'
 import { net, protocol } from 'electron'
 import { CONTENT_SECURITY_POLICY } from '../host/content-security-policy.ts'
 
-/** Handles `file:` requests of all windows. Files outside the page get 404. */
+/** Handles `file:` requests of all windows. Files outside the UI get 404. */
 export function servePageFiles(pageDirectory: string): void {
   protocol.handle('file', async (request) => {
     const address = new URL(request.url)
@@ -22,12 +22,12 @@ export function servePageFiles(pageDirectory: string): void {
   })
 }
 
-/** Returns the URL of the page. */
+/** Returns the URL of the UI. */
 export function pageUrl(pageDirectory: string): string {
   return pathToFileURL(path.join(pageDirectory, 'index.html')).toString()
 }
 
-/** True for every route of the page. */
+/** True for every route of the UI. */
 export function isPageUrl(url: string, pageDirectory: string): boolean {
   return url.split(/[?#]/, 1)[0] === pageUrl(pageDirectory)
 }

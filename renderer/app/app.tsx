@@ -8,7 +8,7 @@ import { cssVariables, theme } from './theme.tsx'
 /** The workbench is loaded after the stored state, because its modules read the stored state when they load. */
 const Workbench = lazy(async () => ({ default: (await import('./workbench.tsx')).Workbench }))
 
-/** The whole app. `link` connects the page to the host. */
+/** The whole app. `link` connects the UI to the back end. */
 export function App({ link }: { readonly link: HostLink }) {
   return (
     <MantineProvider theme={theme} cssVariablesResolver={cssVariables} defaultColorScheme="auto">

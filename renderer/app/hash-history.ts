@@ -1,8 +1,8 @@
 import { createBrowserHistory, type RouterHistory } from '@tanstack/react-router'
 
 /**
- * Stores the address of the page after `#`. TanStack's own hash history adds the query string of the document, such
- * as `?scenario=…`, to the search parameters of the route. This history does not.
+ * Stores the URL of the page after `#`. TanStack's own hash history adds the query string of the document, such as
+ * `?scenario=…`, to the search parameters of the route. This history does not.
  */
 export function createPageHistory(): RouterHistory {
   return createBrowserHistory({

@@ -5,7 +5,7 @@ import type { Refusal } from '../bridge/websocket-transport.ts'
 import { useDelayed } from '../ui/skeleton.tsx'
 import './link-gate.css'
 
-/** Shows `children` when the page is connected to the host and the stored state is loaded. */
+/** Shows `children` when the UI is connected to the back end and the stored state is loaded. */
 export function LinkGate({ children }: { readonly children: ReactNode }) {
   const { client, failedAttempts, refusal, retry } = useHostLink()
   const isLoaded = useStoredState(client)
@@ -33,7 +33,7 @@ export function LinkGate({ children }: { readonly children: ReactNode }) {
   )
 }
 
-/** Explains that the host rejects the key of this page, and where to find the correct address. */
+/** Explains that the back end rejected the access token, and where to find the correct URL. */
 function RefusalNotice({ refusal, onRetry }: { readonly refusal: Refusal; readonly onRetry: () => void }) {
   return (
     <div className="link-gate" role="alert">

@@ -14,7 +14,7 @@ import { NotFoundPage } from './not-found-page.tsx'
 import { Shell } from './shell/shell.tsx'
 import { StartPage } from './start-page.tsx'
 
-/** Creates the router for the pages of all features. The address after `#` works with both `file:` and HTTP. */
+/** Creates the router for the pages of all features. The URL after `#` works with both `file:` and HTTP. */
 export function createAppRouter(): AnyRouter {
   const root = createRootRoute({ component: Shell })
   const start = createRoute({ getParentRoute: () => root, path: '/', component: StartPage })
@@ -27,7 +27,7 @@ export function createAppRouter(): AnyRouter {
       }),
     ),
   )
-  // The address of a broker opens the list of brokers and selects this broker.
+  // The URL of a broker opens the list of brokers and selects this broker.
   const broker = createRoute({
     getParentRoute: () => root,
     path: '/c/$connectionId/brokers/$broker',

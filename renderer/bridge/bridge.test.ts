@@ -77,7 +77,7 @@ describe('openWebSocketTransport', () => {
     return refusalOf(error)
   }
 
-  it('reports whether the host rejected the key or is unreachable', async () => {
+  it('reports whether the back end rejected the token or is unreachable', async () => {
     await expect(refusalFor('old', true)).resolves.toBe('wrong-key')
     await expect(refusalFor(null, true)).resolves.toBe('no-key')
     await expect(refusalFor('old', false)).resolves.toBeNull()
@@ -144,7 +144,7 @@ describe('takeToken', () => {
     return { saved, target: target as unknown as Window }
   }
 
-  it('removes the token from the address and stores the token', () => {
+  it('removes the token from the URL and stores the token', () => {
     const { saved, target } = page('#token=aB3-_x')
     expect(takeToken(target)).toBe('aB3-_x')
     expect(saved).toEqual({ token: 'aB3-_x', address: '/' })
@@ -155,7 +155,7 @@ describe('takeToken', () => {
     expect(takeToken(page('#/c/local/topics').target)).toBeNull()
   })
 
-  it('connects to the host that served the page', () => {
+  it('connects to the back end that served the UI', () => {
     const at = (protocol: string) => ({ protocol, host: '127.0.0.1:4550' }) as Location
     expect(socketUrl(at('http:'))).toBe('ws://127.0.0.1:4550/rpc')
     expect(socketUrl(at('https:'))).toBe('wss://127.0.0.1:4550/rpc')

@@ -16,7 +16,7 @@ export function HostLinkProvider({
   return <LinkContext value={link}>{children}</LinkContext>
 }
 
-/** The state of the link to the host, and a function to retry immediately. */
+/** The state of the link to the back end, and a function to retry immediately. */
 export function useHostLink(): LinkState & { readonly retry: () => void } {
   const link = useContext(LinkContext)
   if (link === null) throw new AppError('internal', 'A component is outside the HostLinkProvider.')

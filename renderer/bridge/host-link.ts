@@ -1,5 +1,5 @@
 /**
- * Connects the page to its host. When the connection closes, the link reconnects with growing delays. Until the link
+ * Connects the UI to its back end. When the connection closes, the link reconnects with growing delays. Until the link
  * is connected again, the store keeps the closed client, so that pages keep their data.
  */
 import { type AppClient, contract } from '#contract'
@@ -17,7 +17,7 @@ export interface LinkState {
   readonly client: AppClient | null
   /** Number of failed attempts since the last connection. The loss of the connection counts as the first. */
   readonly failedAttempts: number
-  /** Set if the host is reachable but rejects the key of this page. */
+  /** Set if the back end is reachable but rejects the access token. */
   readonly refusal: Refusal | null
 }
 
@@ -56,7 +56,7 @@ export function createHostLink(openTransport: () => Promise<Transport>): HostLin
         schedule()
       })
     } catch (error) {
-      // The page shows the number of failed attempts until an attempt succeeds.
+      // The UI shows the number of failed attempts until an attempt succeeds.
       store.update((link) => ({
         ...link,
         state: link.client === null ? 'connecting' : 'lost',

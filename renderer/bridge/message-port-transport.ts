@@ -18,8 +18,8 @@ export function readPreload(scope: object): PreloadInfo | null {
 }
 
 /**
- * Waits for the port from the preload script. Also requests the port, in case the preload script sent it before the
- * page was ready.
+ * Waits for the port from the preload script. Also requests the port, in case the preload script sent it before the UI
+ * was ready.
  */
 export function receivePort(target: Window): Promise<MessagePort> {
   return new Promise((resolve) => {

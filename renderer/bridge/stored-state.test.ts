@@ -4,7 +4,7 @@ import { AppError } from '#contract/errors'
 import { asNumber, readStored, writeStored } from '../lib/local-store.ts'
 import { syncStoredState } from './stored-state.ts'
 
-/** Returns a client that has only the area `workspace`. */
+/** Returns a client that has only the `workspace` service. */
 function clientWith(workspace: AppClient['workspace']): AppClient {
   return { workspace } as unknown as AppClient
 }
@@ -22,7 +22,7 @@ function startSync(client: AppClient): Promise<void> {
   })
 }
 
-it('reads the values that the host has stored and sends changes to the host', async () => {
+it('reads the values that the back end has stored and sends changes to the back end', async () => {
   const write = vi.fn(async () => ({}))
   await startSync(clientWith({ watch: watchThatSends({ width: '300' }), write }))
   expect(readStored('width', asNumber)).toBe(300)
@@ -30,7 +30,7 @@ it('reads the values that the host has stored and sends changes to the host', as
   await vi.waitFor(() => expect(write).toHaveBeenCalledWith({ values: { width: '420' } }))
 })
 
-it('sends a change again after a reconnect if the connection was lost before the host received it', async () => {
+it('sends a change again after a reconnect if the connection was lost before the back end received it', async () => {
   const lost = vi.fn(async () => {
     throw new AppError('disconnected', 'The connection was lost.')
   })
@@ -43,7 +43,7 @@ it('sends a change again after a reconnect if the connection was lost before the
   await vi.waitFor(() => expect(write).toHaveBeenCalledWith({ values: { height: '200' } }))
 })
 
-it('starts with defaults when the host cannot read the state', async () => {
+it('starts with defaults when the back end cannot read the state', async () => {
   const failing: AppClient['workspace']['watch'] = async function* () {
     yield* []
     throw new AppError('internal', 'The folder is not readable.')

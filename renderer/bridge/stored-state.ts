@@ -1,11 +1,12 @@
-/** Connects the stored state of the page (`lib/local-store.ts`) to the host. */
+/** Connects the stored state of the UI (`lib/local-store.ts`) to the back end. */
 import { useEffect, useState } from 'react'
 import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
 import { connectStorage, receiveStored } from '../lib/local-store.ts'
 
 /**
- * Loads the stored state and keeps it in sync with the host. Returns true when the state is loaded or cannot be read.
+ * Loads the stored state and keeps it in sync with the back end. Returns true when the state is loaded or cannot be
+ * read.
  */
 export function useStoredState(client: AppClient | null): boolean {
   const [isLoaded, setIsLoaded] = useState(false)
@@ -43,8 +44,8 @@ export async function syncStoredState(
       isStarted = true
     }
   } catch (error) {
-    // If the connection is lost, the page waits for the next connection. After other errors the page starts with
-    // default values.
+    // If the connection is lost, the UI waits for the next connection. After other errors the UI starts with default
+    // values.
     if (!isStarted && !signal.aborted && !isDisconnected(error)) start()
   }
 }

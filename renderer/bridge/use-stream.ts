@@ -1,6 +1,6 @@
 /**
- * Hooks for streams of the contract. Items are kept in a bounded buffer and rendered at most once per frame. While
- * the document is hidden, the page reads no items. The sender then runs out of credit and pauses.
+ * Hooks for streams of the contract. Items are kept in a bounded buffer and rendered at most once per frame. While the
+ * document is hidden, the UI reads no items. The sender then runs out of credit and pauses.
  */
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { AppError } from '#contract/errors'

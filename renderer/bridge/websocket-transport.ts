@@ -11,8 +11,8 @@ const OPEN_TIMEOUT_MS = 8_000
 const HEALTH_TIMEOUT_MS = 2_000
 
 /**
- * Returns the token from the address (`#token=…`). Removes the token from the address and stores it for reloads of
- * this browser tab.
+ * Returns the token from the URL (`#token=…`). Removes the token from the URL and stores it for reloads of this browser
+ * tab.
  */
 export function takeToken(page: Window): string | null {
   const match = /(?:^#|[#&?])token=([A-Za-z0-9_-]+)/.exec(page.location.hash)
@@ -23,13 +23,13 @@ export function takeToken(page: Window): string | null {
   return token
 }
 
-/** Returns the WebSocket address of the host that served the page. */
+/** Returns the WebSocket address of the back end that served the UI. */
 export function socketUrl(location: Location): string {
   return `${location.protocol === 'https:' ? 'wss' : 'ws'}://${location.host}/rpc`
 }
 
 /**
- * Opens the WebSocket. Rejects with `disconnected` if this fails. If the host is reachable but rejects this page,
+ * Opens the WebSocket. Rejects with `disconnected` if this fails. If the back end is reachable but rejects the token,
  * `detail.refusal` is `no-key` or `wrong-key`.
  */
 export async function openWebSocketTransport(
@@ -40,15 +40,15 @@ export async function openWebSocketTransport(
   try {
     return await openSocket(url, token)
   } catch (error) {
-    // A browser does not report the HTTP status 401 of a WebSocket handshake. If the health check succeeds, the host
-    // has rejected the key.
+    // A browser does not report the HTTP status 401 of a WebSocket handshake. If the health check succeeds, the back
+    // end has rejected the token.
     if (!(error instanceof AppError) || !(await isHostRunning())) throw error
     const refusal: Refusal = token === null ? 'no-key' : 'wrong-key'
     throw new AppError('disconnected', REFUSAL_LABELS[refusal], { detail: { refusal }, cause: error })
   }
 }
 
-/** The reason why the host rejects this page. */
+/** The reason why the back end rejects the connection. */
 export type Refusal = 'no-key' | 'wrong-key'
 
 const REFUSAL_LABELS: Readonly<Record<Refusal, string>> = {
@@ -71,7 +71,7 @@ async function isLoupeRunning(): Promise<boolean> {
     })
     return response.ok && (await response.text()) === 'ok'
   } catch {
-    return false // the host is not reachable
+    return false // the back end is not reachable
   }
 }
 

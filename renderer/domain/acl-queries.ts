@@ -35,7 +35,7 @@ export const aclQueries = {
       }),
       refetchInterval: ACLS_INTERVAL_MS,
     }),
-  /** Null does not ask. */
+  /** A null question disables the query. */
   ask: (client: AppClient, id: ConnectionId, question: AccessQuestion | null) =>
     queryOptions({
       queryKey: [...aclQueries.all(id), 'ask', question],

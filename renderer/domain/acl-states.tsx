@@ -4,7 +4,7 @@ import { routes } from '../navigation/routes.ts'
 import { EmptyState } from '../ui/empty-state.tsx'
 import { useConnectionId } from './connection-context.tsx'
 
-/** Names the operation that the user of the connection needs. */
+/** Shows which permission the connection's user lacks. */
 export function WithoutPermission({ what }: { readonly what: 'ACLs' | 'users' }) {
   return (
     <EmptyState title={`You may not list the ${what}`}>

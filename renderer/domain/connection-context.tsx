@@ -20,7 +20,7 @@ export interface Connections {
   readonly profiles: readonly ConnectionProfile[]
   readonly states: ReadonlyMap<string, ConnectionState>
   readonly currentId: ConnectionId
-  /** Undefined while the connections load, or if the connection in the address does not exist. */
+  /** Undefined while the connections load, or if the connection in the URL does not exist. */
   readonly current: ConnectionProfile | undefined
   readonly isLoaded: boolean
 }

@@ -1,5 +1,5 @@
 /**
- * Asks the user to confirm a change if the guard mode of the connection requires it. The service checks the
+ * Asks the user to confirm a change if the protection mode of the connection requires it. The service checks the
  * confirmation again.
  */
 import { createContext, type ReactNode, useCallback, useContext, useMemo, useState } from 'react'
@@ -13,11 +13,11 @@ export interface ChangeRequest {
   readonly description: ReactNode
   /** For example `Delete`. */
   readonly confirmLabel: string
-  /** The name of the object. The user types it if the guard mode is `typed` or the change is destructive. */
+  /** The name of the object. The user types it if the protection mode is `typed` or the change is destructive. */
   readonly objectName: string
   /** True if the change deletes data permanently. The user must then always type the name. */
   readonly isDestructive?: boolean
-  /** True if the change also needs a confirmation on connections without a guard. */
+  /** True if the change also needs a confirmation on connections without write protection. */
   readonly alwaysNeedsConfirmation?: boolean
 }
 

@@ -1,7 +1,7 @@
-/** Computes the parts of the members band from the sampled members of a group. */
+/** Computes the segments of the membership timeline from the sampled members of a group. */
 import type { MemberSpan } from '#contract/history'
 
-/** A period in which the same clients read. */
+/** A period in which the group had the same client ids. */
 export interface MemberSegment {
   readonly fromMs: number
   readonly toMs: number
@@ -28,7 +28,7 @@ export function memberSegments(spans: readonly MemberSpan[]): readonly MemberSeg
   return segments
 }
 
-/** Returns the times at which clients started or stopped to read, in ascending order. */
+/** Returns the times at which clients started or stopped reading, in ascending order. */
 export function changeTimes(
   spans: readonly MemberSpan[],
   segments: readonly MemberSegment[],

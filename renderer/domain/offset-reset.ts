@@ -1,9 +1,7 @@
 import { createContext, type FunctionComponent, useContext } from 'react'
 import type { OffsetResetProps } from '../navigation/feature.ts'
 
-/**
- * Provides the offset reset to the page of a group. A context is necessary because features must not import each other.
- */
+/** Provides the offset reset to the group page. A context is necessary because features must not import each other. */
 export const OffsetResetContext = createContext<FunctionComponent<OffsetResetProps> | null>(null)
 
 export function useOffsetResetComponent(): FunctionComponent<OffsetResetProps> | null {

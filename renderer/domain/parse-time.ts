@@ -29,7 +29,7 @@ export interface TimeContext {
 }
 
 /**
- * Returns epoch milliseconds, or null if the text is not a time. A typed number is returned unchanged, also if it is in
+ * Returns epoch milliseconds, or null if the text is not a time. A typed number is returned unchanged, even if it is in
  * microseconds or nanoseconds. A time without a date is on the current day.
  */
 export function parseTime(text: string, context: TimeContext): RecordTime | null {

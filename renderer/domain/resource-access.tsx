@@ -22,7 +22,7 @@ import { WithoutAuthorizer, WithoutPermission } from './acl-states.tsx'
 import { useConnectionId } from './connection-context.tsx'
 import { Failure } from './describe-error.tsx'
 
-/** The Access tab: who may do what with one topic or group, and the ACLs that decide. */
+/** The Access tab: each principal's permissions on a topic or group, and the ACLs behind them. */
 export function ResourceAccess({ type, name }: { readonly type: 'TOPIC' | 'GROUP'; readonly name: string }) {
   const client = useClient()
   const connectionId = useConnectionId()

@@ -1,13 +1,13 @@
 /**
- * Loads the figures of topics or groups, such as size and lag, in batches. Figures of visible rows are loaded first.
- * Figures of other rows are loaded only if a sort order or a filter needs them. Pages share the figures in the query
- * cache.
+ * Loads the statistics of topics or groups, such as size and lag, in batches. Statistics of visible rows are loaded
+ * first. Statistics of other rows are loaded only if a sort order or a filter needs them. Pages share the statistics in
+ * the query cache.
  */
 import { type QueryKey, replaceEqualDeep, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useEffect, useState } from 'react'
 import { nowMs } from '../lib/now.ts'
 
-/** Maximum age of the figures of hidden rows, if a sort order or a filter needs them. */
+/** Maximum age of the statistics of hidden rows, if a sort order or a filter needs them. */
 const BACKGROUND_AGE_MS = 60_000
 const IDLE_PAUSE_MS = 500
 const LATE_AFTER_MS = 4_000
@@ -20,11 +20,11 @@ export interface LoadedFigures<T> {
 
 export type LoadedFiguresByName<T> = ReadonlyMap<string, LoadedFigures<T>>
 
-/** The source of the figures. Must be stable (useMemo), because a new source loads all figures again. */
+/** The source of the statistics. Must be stable (useMemo), because a new source loads all statistics again. */
 export interface FigureSource<T> {
   readonly queryKey: QueryKey
   readonly maxBatch: number
-  /** Maximum age of the figures of visible rows. */
+  /** Maximum age of the statistics of visible rows. */
   readonly viewAgeMs: number
   readonly read: (names: string[], signal: AbortSignal) => Promise<readonly T[]>
   readonly nameOf: (figures: T) => string
@@ -78,8 +78,8 @@ export function useBatchedFigures<T>(source: FigureSource<T>, request: FigureReq
 }
 
 /**
- * Returns the names to load next. Visible rows with missing or old figures are first. Returns an empty list if all
- * figures are up to date.
+ * Returns the names to load next. Visible rows with missing or old statistics are first. Returns an empty list if all
+ * statistics are up to date.
  */
 function nextBatch<T>(
   { viewAgeMs, maxBatch }: FigureSource<T>,
@@ -104,7 +104,7 @@ function addBatch<T>(
   const next = new Map(known)
   for (const figures of batch) {
     const name = nameOf(figures)
-    // Rows with the same figures do not render again.
+    // Rows with the same statistics do not re-render.
     next.set(name, { figures: replaceEqualDeep(known.get(name)?.figures, figures), readAtMs })
   }
   return next

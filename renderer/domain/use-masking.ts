@@ -7,7 +7,7 @@ export const MASKING_SHORTCUT = 'mod+shift+h'
 /** The `meta` of queries whose results contain records. The results are removed when the masking changes. */
 export const HAS_RECORDS = { hasRecords: true } as const
 
-/** Changes when the masking changes. Records that were read with another key must not be shown. */
+/** A cache key that changes with the masking settings. Records cached under a different key must not be shown. */
 export function useMaskingKey(): string {
   const { isMasking, maskingRules } = useSettings().settings
   return isMasking ? JSON.stringify(maskingRules) : ''

@@ -14,7 +14,7 @@ describe('fuzzyMatch', () => {
     expect(fuzzyMatch('sredro', 'orders')).toBeNull()
   })
 
-  it('ignores upper case and spaces in the query', () => {
+  it('ignores case and spaces in the query', () => {
     expect(fuzzyMatch('Or Ders', 'orders')?.positions).toEqual([0, 1, 2, 3, 4, 5])
   })
 

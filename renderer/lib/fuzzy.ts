@@ -9,10 +9,7 @@ export interface FuzzyMatch {
   readonly positions: readonly number[]
 }
 
-/**
- * Searches the characters of `query` in `text`. Ignores upper case and spaces. Returns null if the text does not
- * match.
- */
+/** Searches the characters of `query` in `text`. Ignores case and spaces. Returns null if the text does not match. */
 export function fuzzyMatch(query: string, text: string): FuzzyMatch | null {
   const needle = query.toLowerCase().replaceAll(' ', '')
   return matchLower(needle, text, text.toLowerCase())

@@ -1,6 +1,6 @@
 /**
- * State of the page that is kept after a reload and a restart: tabs, widths, filters and drafts. The host stores this
- * state. The page loads all values before it renders, so `readStored` is synchronous.
+ * UI state that is kept after a reload and a restart: tabs, widths, filters and drafts. The back end stores this state.
+ * The UI loads all values before it renders, so `readStored` is synchronous.
  */
 
 /** The first change is sent immediately. Further changes within this time are sent together. */
@@ -9,13 +9,13 @@ const SAVE_INTERVAL_MS = 300
 /** Maximum length of a key, as in the contract. Names of subjects can be longer. */
 const MAX_KEY_CHARACTERS = 1_024
 
-/** Session storage key for changes that the host had not confirmed when the page closed. */
+/** Session storage key for changes that the back end had not confirmed when the window closed. */
 const UNSAVED_KEY = 'loupe.unsaved'
 
 /** JSON texts by key; null removes the value. */
 export type StoredTexts = Readonly<Record<string, string | null>>
 
-/** Sends changes to the host. Resolves to false when the connection to the host is lost. */
+/** Sends changes to the back end. Resolves to false when the connection to the back end is lost. */
 type SaveTexts = (texts: StoredTexts) => Promise<boolean>
 
 const texts = new Map<string, string>()
@@ -35,7 +35,7 @@ export function readStored<T>(key: string, parse: (value: unknown) => T | null):
   }
 }
 
-/** Stores a JSON value. `undefined` removes it. Ignores keys that are too long for the host. */
+/** Stores a JSON value. `undefined` removes it. Ignores keys that are too long for the back end. */
 export function writeStored(key: string, value: unknown): void {
   if (key.length > MAX_KEY_CHARACTERS) return
   const text = value === undefined ? null : JSON.stringify(value)
@@ -46,7 +46,7 @@ export function writeStored(key: string, value: unknown): void {
   else timer ??= setTimeout(saveRepeatedly)
 }
 
-/** Applies values from the host. Ignores a value if the page has an unsaved change for the same key. */
+/** Applies values from the back end. Ignores a value if the UI has an unsaved change for the same key. */
 export function receiveStored(received: StoredTexts): void {
   for (const [key, text] of Object.entries(received)) if (!unsaved.has(key)) setText(key, text)
 }
@@ -81,15 +81,15 @@ async function saveChanges(): Promise<void> {
 }
 
 /**
- * Sends the unsaved changes and also writes them to the session storage, because the host may not receive the last
- * message of a closing page.
+ * Sends the unsaved changes and also writes them to the session storage, because the back end may not receive the last
+ * message of a closing window.
  */
 function saveBeforeClose(): void {
   if (unsaved.size === 0) return
   try {
     sessionStorage.setItem(UNSAVED_KEY, JSON.stringify([...unsaved]))
   } catch {
-    // The session storage is full or blocked. The changes are still sent to the host.
+    // The session storage is full or blocked. The changes are still sent to the back end.
   }
   void saveChanges()
 }
@@ -105,7 +105,7 @@ function restoreUnsaved(): void {
       setText(key, text)
     }
   } catch {
-    // The session storage is blocked or invalid. Only the values from the host are used.
+    // The session storage is blocked or invalid. Only the values from the back end are used.
   }
 }
 

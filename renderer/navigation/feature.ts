@@ -82,9 +82,9 @@ export interface OffsetResetProps {
 export interface Feature {
   readonly pages: readonly FeaturePage[]
   readonly navItem?: NavItem
-  /** The Messages tab on the page of a topic. At most one feature provides this tab. */
+  /** The Messages tab on the topic page. At most one feature provides this tab. */
   readonly MessagesTab?: FunctionComponent<MessagesTabProps>
-  /** The offset reset on the page of a group. At most one feature provides this view. */
+  /** The offset reset on the group page. At most one feature provides this view. */
   readonly OffsetReset?: FunctionComponent<OffsetResetProps>
   /** A React hook that runs while the command palette is open. */
   readonly useCommands?: (context: CommandContext) => readonly Command[]

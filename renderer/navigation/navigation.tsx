@@ -1,4 +1,4 @@
-/** Links and page addresses. This file hides TanStack Router from the features. */
+/** Links and page URLs. This file hides TanStack Router from the features. */
 import { useNavigate, useRouter, useRouterState } from '@tanstack/react-router'
 import { type ComponentPropsWithRef, type MouseEvent, useCallback, useMemo } from 'react'
 import type { z } from 'zod'
@@ -11,7 +11,7 @@ export interface CurrentPage {
   readonly pathPattern: string
   readonly params: PageParams
   readonly search: PageSearch
-  /** Path and search parameters: the part of the address after `#`. */
+  /** Path and search parameters: the part of the URL after `#`. */
   readonly href: string
   readonly path: string
   /** False while another page is loading. */
@@ -22,7 +22,7 @@ export function useCurrentPage(): CurrentPage {
   const location = useRouterState({ select: (state) => state.location })
   const match = useRouterState({ select: (state) => state.matches.at(-1) })
   return useMemo(() => {
-    // While a page loads, `location` is already the address of the new page. `match` is the visible page.
+    // While a page loads, `location` is already the URL of the new page. `match` is the visible page.
     const path = decodePath(match?.pathname ?? location.pathname)
     const isSettled = path === decodePath(location.pathname)
     return {
@@ -41,11 +41,11 @@ function decodePath(path: string): string {
   try {
     return decodeURI(path.replaceAll('%25', '%2525'))
   } catch {
-    return path // the user typed an invalid address
+    return path // the user typed an invalid URL
   }
 }
 
-/** Returns the part of the address after `#`, even if no page has this address. */
+/** Returns the part of the URL after `#`, even if no page has this URL. */
 export function useAddress(): string {
   return useRouterState({ select: (state) => state.location.href })
 }
@@ -73,8 +73,8 @@ export type SearchChange<S extends z.ZodObject> = {
 }
 
 /**
- * Returns the search parameters of the address, and a function that changes some of them. `schema` parses the
- * parameters. Use `.catch()` in the schema, because users can type invalid values.
+ * Returns the search parameters of the URL, and a function that changes some of them. `schema` parses the parameters.
+ * Use `.catch()` in the schema, because users can type invalid values.
  */
 export function useSearchState<S extends z.ZodObject>(
   schema: S,

@@ -1,9 +1,9 @@
 /**
- * The addresses of pages, and functions that create links to them. If only one feature links to a page, the feature
- * defines the `PageRoute` of this page.
+ * The URLs of pages, and functions that create links to them. If only one feature links to a page, the feature defines
+ * the `PageRoute` of this page.
  */
 
-/** The address of a page. */
+/** The URL of a page. */
 export interface PageRoute {
   /** Identifies the page in stored tabs. */
   readonly name: string
@@ -38,10 +38,10 @@ export const pageRoutes = {
   settings: { name: 'settings', path: '/settings' },
 } as const satisfies Record<string, PageRoute>
 
-/** The tabs on the page of a topic. The address contains these names. */
+/** The tabs on the topic page. The URL contains these names. */
 export type TopicTab = 'messages' | 'partitions' | 'configuration' | 'consumers' | 'access'
 
-/** The tabs on the page of a subject of the schema registry. */
+/** The tabs on the subject page of the schema registry. */
 export type SchemaTab = 'versions' | 'evolve' | 'references' | 'usage'
 
 /** Creates links to pages, for example `routes.topic(connectionId, 'orders', { tab: 'partitions' })`. */
@@ -61,7 +61,7 @@ export const routes = {
     linkTo(pageRoutes.group, { connectionId, groupId }, search),
   schemas: (connectionId: string, search: { readonly dialog?: 'create'; readonly q?: string } = {}): Target =>
     linkTo(pageRoutes.schemas, { connectionId }, search),
-  /** The page of a subject. `version` selects a version in the tab `versions`. */
+  /** The subject page. `version` selects a version in the tab `versions`. */
   schema: (
     connectionId: string,
     subject: string,
@@ -88,7 +88,7 @@ export function linkTo(route: PageRoute, params: PageParams = {}, search: PageSe
   return { route, params, search }
 }
 
-/** Returns the broker id in a part of the address, or null. */
+/** Returns the broker id in a part of the URL, or null. */
 export function brokerIdOf(text: string): number | null {
   return /^\d{1,9}$/.test(text) ? Number(text) : null
 }

@@ -16,12 +16,12 @@ describe('tabStore', () => {
     ['?dialog=create&filter=a', '?filter=a'],
     ['?filter=a&dialog=create', '?filter=a'],
     ['?filter=dialog', '?filter=dialog'],
-  ])('keeps the address %j without the open dialog', (search, kept) => {
+  ])('keeps the URL %j without the open dialog', (search, kept) => {
     visitPage({ ...topics, href: topics.href + search }, false)
     expect(tabStore.get().tabs[0]?.href).toBe(topics.href + kept)
   })
 
-  it('has no active tab if the address matches no page, and keeps the open tabs', () => {
+  it('has no active tab if the URL matches no page, and keeps the open tabs', () => {
     visitPage(topics, false)
     deactivateTab()
     expect(tabStore.get()).toMatchObject({ activePath: null, tabs: [{ page: 'topics' }] })

@@ -36,10 +36,10 @@ export function loadTabs(connectionId: string, isPage: (name: string) => boolean
   tabStore.set({ connectionId, tabs, activePath: null, closedTabs: [] })
 }
 
-/** Storage key of the address of the last visited page. */
+/** Storage key of the URL of the last visited page. */
 const LAST_ADDRESS_KEY = 'address.last'
 
-/** The address to open after a restart, or null. */
+/** The URL to open after a restart, or null. */
 export function lastAddress(): string | null {
   return readStored(LAST_ADDRESS_KEY, asText)
 }
@@ -59,7 +59,7 @@ function withoutDialog(href: string): string {
   return href.replace(/([?&])dialog=[^&]*&?/, '$1').replace(/[?&]$/, '')
 }
 
-/** Makes no tab active. Called when the address matches no page. */
+/** Makes no tab active. Called when the URL matches no page. */
 export function deactivateTab(): void {
   if (tabStore.get().activePath !== null) updateTabs((state) => ({ ...state, activePath: null }))
 }

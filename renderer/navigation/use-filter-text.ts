@@ -5,19 +5,15 @@ import { usePageState } from './page-state.ts'
 
 const Search = z.object({ q: z.string().catch('') })
 
-/**
- * The address changes when the user has stopped typing for this time, because a new address renders the whole window.
- */
+/** The URL changes when the user has stopped typing for this time, because a new URL renders the whole window. */
 const ADDRESS_DELAY_MS = 400
 
-/**
- * Returns the filter text of a list. The text changes immediately. The parameter `q` of the address changes later.
- */
+/** Returns the filter text of a list. The text changes immediately. The parameter `q` of the URL changes later. */
 export function useFilterText(): readonly [text: string, setText: (text: string) => void] {
   const [{ q }, setSearch] = useSearchState(Search)
-  // While another page loads, the address is already the address of that page.
+  // While another page loads, the URL is already the URL of that page.
   const { isSettled } = useCurrentPage()
-  // The text that is not in the address yet. It is not lost if the user opens another tab.
+  // The text that is not in the URL yet. It is not lost if the user opens another tab.
   const [typed, setTyped] = usePageState<string | null>('filter.typed', null)
   useEffect(() => {
     if (typed === null || !isSettled) return

@@ -99,7 +99,7 @@ function notReachableError(): AppError {
   )
 }
 
-/** Connections with different kinds, environments and guard modes. */
+/** Connections with different kinds, environments and protection modes. */
 const PROFILES: readonly (Omit<ConnectionProfile, 'id' | 'security' | 'savedSecrets'> & {
   readonly id: string
 })[] = [

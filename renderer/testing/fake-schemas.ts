@@ -88,7 +88,7 @@ const detailsOf = ([subject, type, versionCount, level, latestId]: Row): Subject
   error: subject === 'returns-value' ? 'money.proto is missing.' : null,
 })
 
-/** The schemas of the demo shop. The service compares schemas; here, each draft has the same problems. */
+/** The schemas of the demo shop. This fake does not compare schemas; it returns fixed problems. */
 export function fakeSchemas({ cluster, simulateRequest }: FakeContext): AppClient['schemas'] {
   const rows = cluster.topics.size === 0 ? [] : ROWS
   const find = (subject: string): Row => {
@@ -214,7 +214,7 @@ export function fakeSchemas({ cluster, simulateRequest }: FakeContext): AppClien
   }
 }
 
-/** A draft with a field `customerId` without a default breaks the levels with BACKWARD. */
+/** A draft with a field `customerId` without a default breaks backward compatibility. */
 function checkDraft(text: string): DraftCheck {
   if (text.trim() === '')
     return { type: 'invalid', message: 'A value is expected here.', position: { line: 1, column: 1 } }

@@ -1,7 +1,7 @@
 import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
 
-/** Previews have no DuckDB. They show the empty page and its errors. */
+/** UI previews run without DuckDB, so they show only the empty and error states. */
 export function fakeSql(): AppClient['sql'] {
   const unsupported = () => {
     throw new AppError('unsupported', 'The preview cannot run SQL.')

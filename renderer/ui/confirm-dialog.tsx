@@ -11,7 +11,7 @@ export interface ConfirmDialogProps {
   /** The name of the object, which the user must type to confirm. */
   readonly typedName?: string
   readonly onCancel: () => void
-  /** Receives the typed name, or an empty text if no name is required. */
+  /** Receives the typed name, or an empty string if no name is required. */
   readonly onConfirm: (typed: string) => void
   readonly isBusy?: boolean
   readonly problem?: string | null

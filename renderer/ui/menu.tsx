@@ -53,7 +53,7 @@ export function ContextMenu({ at, entries, label, onClose }: ContextMenuProps) {
       opened
       position="bottom-start"
       offset={0}
-      // Without `keydown`: the key that opens the menu would close it again.
+      // Omit `keydown`, because the key that opens the menu would close it again.
       clickOutsideEvents={['mousedown', 'touchstart']}
       {...MENU_DEFAULTS}
       onChange={(isOpen) => {

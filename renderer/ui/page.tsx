@@ -12,7 +12,7 @@ export interface PageProps {
   readonly title: ReactNode
   /** Uses the monospaced font, for names of objects. */
   readonly isTitleData?: boolean
-  /** The views of an object, after the title. The summary is then at the right. */
+  /** The views of an object, after the title. The summary is then on the right. */
   readonly views?: ReactNode
   /** State and important numbers, next to the title. */
   readonly summary?: ReactNode

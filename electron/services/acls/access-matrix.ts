@@ -1,4 +1,4 @@
-/** Decides about all operations of several principals, with the broker's authorizer. */
+/** Computes the permissions of several principals with the broker's authorizer. */
 import { Authorizer } from '#broker/security/authorizer'
 import {
   ANY_NAME,

@@ -1,4 +1,4 @@
-/** Area `acls`: lists the ACLs of a cluster, and decides who may do what. */
+/** The `acls` service: lists the ACLs of a cluster, and checks permissions. */
 import { type KafkaClient, KafkaError } from '#broker'
 import type { AppServices } from '#contract'
 import { type Acl, type AclListing, aclKey, type ListedAcls } from '#contract/acls'

@@ -28,7 +28,7 @@ const decide = (acls: readonly Acl[], changed: Partial<AccessQuestion> = {}) =>
   )
 
 describe('the decision about a permission', () => {
-  it('is made by an ACL that denies, and names the ACL that would allow', () => {
+  it('is made by a Deny ACL, and also reports the matching Allow ACL', () => {
     expect(decide([byPrefix, denial])).toMatchObject({
       isAllowed: false,
       decidedBy: 'deny',
@@ -37,7 +37,7 @@ describe('the decision about a permission', () => {
     })
   })
 
-  it('is made by an ACL that allows, also if it only implies the operation', () => {
+  it('is made by an Allow ACL, even if it only implies the operation', () => {
     expect(decide([byPrefix], { operation: 'DESCRIBE' })).toMatchObject({
       decidedBy: 'allow',
       allowing: byPrefix,
@@ -49,7 +49,7 @@ describe('the decision about a permission', () => {
     expect(decide([other])).toMatchObject({ isAllowed: false, decidedBy: 'default', hasAcls: true })
   })
 
-  it('allows everything to super users, and still names the ACL that would deny', () => {
+  it('allows everything to super users, and still names the matching Deny ACL', () => {
     const forAll = { ...denial, principal: 'User:*' }
     expect(decide([forAll], { principal: 'User:admin' })).toMatchObject({
       isAllowed: true,

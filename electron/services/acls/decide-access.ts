@@ -1,9 +1,9 @@
-/** Decides whether a principal may use an operation, with the rules of the broker's authorizer. */
+/** Decides whether a principal may perform an operation, with the rules of the broker's authorizer. */
 import { type AccessDecision, Authorizer } from '#broker/security/authorizer'
 import type { AccessAnswer, AccessQuestion, Acl, ListedAcls } from '#contract/acls'
 import { fromKafkaAcl, toKafkaAcl } from '../acl-values.ts'
 
-/** If the cluster does not report its super users or its default, decides as for Kafka's default values. */
+/** Assumes Kafka's defaults if the cluster does not report `super.users` or `allow.everyone.if.no.acl.found`. */
 export function decideAccess(
   { acls, superUsers, allowsWithoutAcl }: Pick<ListedAcls, 'acls' | 'superUsers' | 'allowsWithoutAcl'>,
   question: AccessQuestion,

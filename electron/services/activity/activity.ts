@@ -21,7 +21,7 @@ export const ACTIVITY_SCHEMA = `
 /** Maximum number of entries. The oldest entries are deleted first. */
 export const MAX_LOG_ENTRIES = 200_000
 
-/** Old entries are deleted after this number of new entries. */
+/** Old entries are deleted after this many new entries. */
 const PRUNE_INTERVAL = 1_000
 
 /** Maximum number of entries that wait for the database. The oldest entries are dropped first. */

@@ -1,4 +1,4 @@
-/** Area `brokers`: the brokers of a cluster, their replicas and their configs. */
+/** The `brokers` service: the brokers of a cluster, their replicas and their configs. */
 import type { ClusterMetadata } from '#broker'
 import type { AppServices } from '#contract'
 import type { Broker, ClusterSummary } from '#contract/brokers'
@@ -104,7 +104,7 @@ const PREFERRED_LEADERS = 'preferred leaders'
 /** If a broker does not respond within this time, its size is shown as unknown. */
 const LOG_DIRS_TIMEOUT_MS = 4_000
 
-/** The timeout is short, because the page repeats the request. */
+/** The timeout is short, because the UI repeats the request. */
 const QUORUM_TIMEOUT_MS = 3_000
 
 const NO_REPLICAS = { partitionCount: 0, leaderCount: 0, outOfSyncCount: 0 }

@@ -1,7 +1,7 @@
 /**
- * Polls the metadata of one cluster while a page watches it or its events are recorded. Each snapshot is compared with the previous one, and the
- * differences become events. It sends requests to one broker at a time, and skips brokers that are down according to
- * the supervisor.
+ * Polls the metadata of one cluster while the UI watches it or its events are recorded. Each snapshot is compared with
+ * the previous one, and the differences become events. It sends requests to one broker at a time, and skips brokers
+ * that are down according to the supervisor.
  */
 import type { KafkaClient } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
@@ -17,15 +17,15 @@ import { type ClusterSnapshot, compareSnapshots, snapshotOf } from './compare-sn
 import { MovedGroups } from './moved-groups.ts'
 import { Outages } from './outages.ts'
 
-/** Pause between two polls: at least the interval, and at least ten times the duration of the last poll. */
+/** Pause between two polls: this interval or ten times the duration of the last poll, whichever is longer. */
 const POLL_INTERVAL_MS = 400
 const POLL_PAUSE_FACTOR = 10
 
-/** The pauses while events are recorded, but no page needs them. */
+/** Polling is slower while events are only recorded and the UI is not watching. */
 const RECORDING_INTERVAL_MS = 2_000
 const RECORDING_PAUSE_FACTOR = 50
 
-/** The pauses after a node of the local cluster has started or stopped. They limit the precision of the downtimes. */
+/** Polling is faster after a local node starts or stops. This sets the precision of the measured downtime. */
 const FAILURE_INTERVAL_MS = 100
 const FAILURE_PAUSE_FACTOR = 3
 const FAILURE_PERIOD_MS = 15_000
@@ -37,8 +37,8 @@ const GROUPS_INTERVAL_MS = 5_000
 const POLL_TIMEOUT_MS = 1_500
 
 /**
- * Polling continues for this time after the last page has stopped watching, so that no events are lost while the user
- * changes the page.
+ * Polling continues this long after the last subscriber leaves, so that no events are lost when the user switches
+ * pages.
  */
 const LINGER_MS = 60_000
 
@@ -127,7 +127,7 @@ export class ClusterWatch {
     }
   }
 
-  /** Calls `listener` for each event, until `dispose`. Polls less often while no page watches the cluster. */
+  /** Calls `listener` for each event, until `dispose`. Polls less often while the UI is not watching the cluster. */
   record(listener: (event: ClusterEvent) => void): void {
     this.#recorder = listener
     this.#start()
@@ -142,7 +142,7 @@ export class ClusterWatch {
   #start(): void {
     this.#cancelLinger()
     if (this.#pollingAbort !== null) {
-      this.#pause.abort() // a new page needs the current state
+      this.#pause.abort() // a new subscriber needs the current state
       return
     }
     if (this.#stoppedAtMs !== null) this.#emit({ kind: 'gap', sinceMs: this.#stoppedAtMs })
@@ -154,7 +154,7 @@ export class ClusterWatch {
     void this.#run(abort.signal)
   }
 
-  /** True while a page watches the cluster. */
+  /** True while the UI watches the cluster. */
   get #isWatched(): boolean {
     return this.#mapListeners.size + this.#eventListeners.size > 0
   }
@@ -338,7 +338,7 @@ function withDowntimes(
 /** A node in state `stopping` still accepts requests while its leadership moves. */
 const DOWN_STATES: ReadonlySet<WatchedNode['state']> = new Set(['stopped', 'starting', 'frozen', 'failed'])
 
-/** A node that has failed to start was not part of the cluster, so this is no event. */
+/** A node that has failed to start was not part of the cluster, so it causes no event. */
 function nodeChange(
   previousNode: WatchedNode,
   { state, isKilled }: WatchedNode,

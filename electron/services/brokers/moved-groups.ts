@@ -3,7 +3,7 @@ import type { KafkaClient } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
 import type { ClusterChange } from '#contract/cluster-map'
 
-/** Each partition of this topic has the groups of one coordinator. */
+/** The leader of each partition of this topic coordinates the groups that hash to it. */
 const OFFSETS_TOPIC = '__consumer_offsets'
 
 const CHECK_INTERVAL_MS = 200
@@ -71,7 +71,7 @@ export class MovedGroups {
       const call = { signal, timeoutMs: CHECK_TIMEOUT_MS }
       const admin = this.#admin()
       if (admin === null) return
-      const groups = await admin.describeGroups([...waiting.keys()], call).catch(() => []) // asked again until the limit
+      const groups = await admin.describeGroups([...waiting.keys()], call).catch(() => []) // retry until the timeout
       for (const { groupId, error, coordinatorId: to } of groups) {
         const from = waiting.get(groupId)
         if (error !== null || from === undefined) continue

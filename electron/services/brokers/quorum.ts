@@ -1,4 +1,4 @@
-/** Converts the metadata quorum for the contract. */
+/** Converts a DescribeQuorum response for the UI. */
 import { KafkaError, type QuorumDescription } from '#broker'
 import { AppError } from '#contract/errors'
 import type { Quorum, QuorumReplica } from '#contract/quorum'
@@ -43,7 +43,7 @@ export function toQuorumError(error: unknown): unknown {
     )
   }
   if (!NO_RESPONSE.has(error.errorName)) return error
-  // The error is not retriable, because the page shows the message and repeats the request regularly.
+  // The error is not retriable, because the UI shows the message and repeats the request regularly.
   return new AppError(
     'timeout',
     'The controller does not respond: the quorum has no leader, or the brokers cannot reach it.',

@@ -57,7 +57,7 @@ function describeOne(
     objectName: acl.principal,
     property: `${kafkaName(acl.operation)} on ${resourceText(acl)}${acl.host === ANY_NAME ? '' : ` from ${acl.host}`}`,
     before: exists ? permission : null,
-    after: isCreation ? permission : 'none', // null would hide the property, which names the resource
+    after: isCreation ? permission : 'none', // with null, the UI would hide the resource name
     consequence: consequenceOf(isCreation, acl),
     isPermanent: false,
     command: kafkaCommand(address, aclCommand(isCreation ? '--add' : '--remove', acl)),

@@ -1,6 +1,6 @@
 /**
- * Area `changes`: stores staged changes, and applies staged and direct changes. The guard checks each call once. The
- * activity log contains every applied or failed change.
+ * The `changes` service: stores staged changes, and applies staged and direct changes. The read-only and confirmation
+ * checks run once per call. The activity log contains every applied or failed change.
  */
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
@@ -239,6 +239,6 @@ async function undoOf(
   context: ChangeContext,
 ): Promise<ClusterChange | null> {
   const { findUndo } = handlerOf(change)
-  // The change has succeeded. Without a response, it only has no undo.
+  // The change has succeeded. If this lookup fails, it just cannot be undone.
   return findUndo === undefined ? undo : findUndo(change, context).catch(() => null)
 }

@@ -62,7 +62,7 @@ async function readVersions(
   }
 }
 
-/** Returns the reason why the registry keeps a version that other schemas use, or null. */
+/** Returns an error message if references from other schemas prevent the deletion, or null. */
 async function findReferences(
   registry: RegistryReader,
   wanted: {

@@ -80,8 +80,8 @@ async function problemOf(
   const isLevelChanged = changes
     .slice(0, changes.indexOf(change))
     .some((earlier) => earlier.type === 'schemaCompatibility' && earlier.subject === subject)
-  if (isLevelChanged) return null // the registry checks the schema with the new level
-  // Some registries do not have this method. They check the schema when the change is applied.
+  if (isLevelChanged) return null // the registry checks the schema against the new level
+  // Some registries lack this endpoint. They check the schema when the change is applied.
   const path = `compatibility/${subjectPath(subject)}/versions?verbose=true`
   const result = await orNull(client.request(Compatibility, { ...request, path }))
   if (result === null || result.is_compatible) return null

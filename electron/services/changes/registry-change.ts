@@ -22,8 +22,8 @@ export function registryOf({ address, clock }: ChangeContext): RegistryReader {
 }
 
 /**
- * Adds the current values of the registry to the texts of the changes. If the registry refuses a request or does not
- * respond, the change has this problem, and the other changes of the plan are not affected.
+ * Describes each change with the registry's current values. If a registry request fails, only that change reports the
+ * error.
  */
 export function describeEach<Change>(
   changes: readonly Change[],

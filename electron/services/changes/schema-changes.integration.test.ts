@@ -107,7 +107,7 @@ describe('changes of the schema registry', () => {
     await expect(apply({ ...level, level: null })).resolves.toMatchObject([{ state: 'done', undo: level }])
   })
 
-  it('register a schema after the level of the same plan', async () => {
+  it('register a schema after a level change in the same plan', async () => {
     const subject = 'planned-value'
     await apply(register(subject, ['id']))
     const level = { type: 'schemaCompatibility', subject, level: 'NONE' } as const
@@ -137,7 +137,7 @@ describe('changes of the schema registry', () => {
     await expect(apply({ ...mode, mode: null })).resolves.toMatchObject([{ state: 'done' }])
   })
 
-  it('delete a subject permanently only after it was deleted', async () => {
+  it('delete a subject permanently only after a soft delete', async () => {
     const subject = 'old-value'
     await apply(register(subject, ['id']))
     const permanent = { type: 'deleteSchema', subject, version: null, isPermanent: true } as const
@@ -152,7 +152,7 @@ describe('changes of the schema registry', () => {
     await expect(preview(permanent)).resolves.toMatchObject({ problem: `Subject ${subject} does not exist.` })
   })
 
-  it('have a problem without a registry, and do not prevent other changes', async () => {
+  it('report a missing registry, and do not block other changes', async () => {
     const withoutRegistry = await saveConnection(connections, cluster.bootstrap)
     await connections
       .client(withoutRegistry)

@@ -2,7 +2,7 @@ import type { ClusterChange } from '#contract/changes'
 import type { ConnectionId } from '#contract/values'
 import { setPassword } from './user-changes.ts'
 
-/** Keeps the passwords of staged changes in memory, because plans are saved on disk and sent to the page. */
+/** Keeps the passwords of staged changes in memory, because plans are saved on disk and sent to the UI. */
 export class StagedPasswords {
   /** At most one entry for each staged change. */
   readonly #passwords = new Map<string, string>()

@@ -1,4 +1,7 @@
-/** Sets passwords of SCRAM users, and deletes users. Kafka does not return passwords, so only an added user has an undo. */
+/**
+ * Sets passwords of SCRAM users, and deletes users. Kafka does not return passwords, so only adding a user can be
+ * undone.
+ */
 import { assert } from '#broker/base/assert'
 import type { ClusterChange } from '#contract/changes'
 import { kafkaCommand } from '../cluster-access.ts'

@@ -11,7 +11,7 @@ import { AppError } from '#contract/errors'
 
 const MAX_STORE_BYTES = 16 * MIB
 
-/** Null for a connection without TLS, SASL, proxy and other addresses. @throws AppError invalid-input with the reason. */
+/** Returns null if the connection uses no TLS, SASL, proxy or address overrides.  @throws AppError invalid-input. */
 export function clientAccessOf(
   security: ConnectionSecurity,
   secrets: ConnectionSecrets,
@@ -47,7 +47,7 @@ export function registryAddressOf(
   return hasRegistryTls(url, security, secrets) ? { ...address, tls: tlsOf(security, secrets) } : address
 }
 
-/** The value of the header `Authorization` for the schema registry; null without authentication. */
+/** The value of the `Authorization` header for the schema registry; null without authentication. */
 function registryAuthorizationOf(
   { registryUsername }: ConnectionSecurity,
   { registryPassword = '' }: ConnectionSecrets,

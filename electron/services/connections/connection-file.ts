@@ -27,7 +27,7 @@ export async function encodeConnections(
   return JSON.stringify({ encryptedLoupeConnections: encrypted })
 }
 
-/** @throws AppError invalid-input for another file and for a wrong passphrase. */
+/** @throws AppError invalid-input for an unknown file format or a wrong passphrase. */
 export async function decodeConnections(
   text: string,
   passphrase: string,
@@ -49,7 +49,7 @@ function parse<File>(schema: z.ZodType<File>, text: string): File {
   try {
     return schema.parse(JSON.parse(text))
   } catch {
-    // The cause can quote a password.
+    // Omit the cause, because its message can contain a password.
     throw new AppError(
       'invalid-input',
       'The file is not an export of Loupe. To use the settings of another client, paste them in “Add connection”.',

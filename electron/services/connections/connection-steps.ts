@@ -43,7 +43,7 @@ export async function runStep(
   }
 }
 
-/** The suggestion after an error. The errors of TLS and SASL already name the setting to change. */
+/** Advice for each failed step. TLS and SASL errors already name the setting to change. */
 const ADVICE: Readonly<Record<TestStep['step'], string>> = {
   resolve: 'Check the spelling. The name may be available only in a VPN.',
   connect: 'Check the port, and whether a firewall or VPN blocks the connection.',

@@ -1,4 +1,4 @@
-/** Duplicates, exports and imports connections. The service writes the file, so that the page never receives secrets. */
+/** Duplicates, exports and imports connections. The service writes the file, so that the UI never receives secrets. */
 import fs from 'node:fs/promises'
 import { isDeepStrictEqual } from 'node:util'
 import { describeError } from '#broker/base/logger'
@@ -81,7 +81,7 @@ function contains(saved: PortableConnection, imported: PortableConnection): bool
   return isDeepStrictEqual(saved, imported) || isDeepStrictEqual(withoutSecrets(saved), imported)
 }
 
-/** Leaves room for a number in a name of 80 characters. */
+/** Leaves room for a numeric suffix within the limit of 80 characters. */
 const KEPT_NAME_CHARACTERS = 72
 
 function freeName(wanted: string, taken: ReadonlySet<string>): string {

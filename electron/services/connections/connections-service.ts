@@ -1,7 +1,7 @@
 /**
- * Area `connections`, and the access to clusters for all services. Has one Kafka client for each connection
- * in use, and checks whether the guard of a connection allows a change. The services connect to the local
- * cluster over TCP, as to a remote cluster.
+ * The `connections` service. It gives all other services access to clusters: it keeps one Kafka client per connection
+ * in use, and enforces the read-only and confirmation settings. The services connect to the local cluster over TCP,
+ * like any other client.
  */
 import { randomUUID } from 'node:crypto'
 import { type ClientAccess, KafkaClient, type KafkaClientOptions, KafkaError, securedNetwork } from '#broker'
@@ -30,7 +30,7 @@ import { type BrokerAddress, diagnoseBrokers } from './diagnose-brokers.ts'
 import { separateSecrets } from './separate-secrets.ts'
 import { testConnection } from './test-connection.ts'
 
-/** Interval of the checks of a connection in use. */
+/** Time between health checks of a connection in use. */
 const PROBE_INTERVAL_MS = 5_000
 
 /** Timeout of one check. */
@@ -41,7 +41,7 @@ const IDLE_CLOSE_MS = 10 * 60_000
 
 const CLIENT_ID = 'loupe'
 
-/** Errors of a client whose credentials the cluster does not accept. */
+/** Errors that mean the cluster rejected the credentials. */
 const REJECTIONS: ReadonlySet<string> = new Set(['SASL_AUTHENTICATION_FAILED', 'UNSUPPORTED_SASL_MECHANISM'])
 
 interface OpenClient {
@@ -53,9 +53,12 @@ interface OpenClient {
   /** The brokers in the last response. */
   brokers: readonly BrokerAddress[]
   lastUsedMs: number
-  /** The current check. */
+  /** The health check in progress. */
   probe: Promise<void> | null
-  /** True after the cluster has rejected the credentials. Until `retry`, no request is sent, because it could lock the user. */
+  /**
+   * True after the cluster has rejected the credentials. Until `retry`, no request is sent, because more attempts could
+   * lock the account.
+   */
   isRejected: boolean
 }
 
@@ -135,7 +138,7 @@ export class Connections implements ClusterAccess {
     if (openClient !== undefined && openClient.bootstrapServers === bootstrapServers) {
       openClient.lastUsedMs = this.#options.runtime.clock.monotonicMs()
       if (!openClient.isRejected) return openClient.client
-      // Pages refresh regularly. Each request would send the rejected credentials again.
+      // The UI polls regularly, and each request would resend the rejected credentials.
       throw new AppError(
         'not-connected',
         this.#stateOf(connectionId).error ?? `${name} rejects the credentials.`,
@@ -268,7 +271,10 @@ export class Connections implements ClusterAccess {
     return profile
   }
 
-  /** Returns the settings for a client. If they are invalid, the connection has failed. @throws AppError invalid-input. */
+  /**
+   * Returns the client settings. Marks the connection as failed if they are invalid.
+   * @throws AppError invalid-input.
+   */
   #accessOf(id: ConnectionId): ClientAccess | null {
     if (id === LOCAL_CONNECTION_ID) return this.#options.localAccess()
     try {

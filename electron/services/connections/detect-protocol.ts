@@ -7,10 +7,10 @@ import { saslHandshake } from '#broker/wire/generated/sasl-handshake'
 import { errorNameOf } from '#broker/wire/kafka-error'
 import { openOnce, STEP_TIMEOUT_MS, type StepContext } from './connection-steps.ts'
 
-/** The error codes of Node for a server that has started a TLS handshake. */
+/** Node.js error codes which show that the server speaks TLS. */
 const TLS_SERVER = /CERT|UNABLE_TO_VERIFY|HANDSHAKE_FAILURE/
 
-/** Returns the setting to change if the port uses another security protocol than `access`; otherwise null. */
+/** Returns the setting to change if the port uses a different security protocol than `access`; otherwise null. */
 export async function detectProtocol(
   { runtime, signal }: StepContext,
   server: string,
@@ -44,7 +44,10 @@ function usesTls(context: StepContext, server: string): Promise<boolean> {
   )
 }
 
-/** A broker lists its mechanisms when it rejects an unknown one. Empty without SASL; null if the response does not say. */
+/**
+ * Returns the broker's SASL mechanisms, which it lists when it rejects an unknown one. Empty if the port does not use
+ * SASL; null if the response is inconclusive.
+ */
 async function mechanismsOf({ runtime }: StepContext, server: string): Promise<readonly string[] | null> {
   const connection = await ClientConnection.open(runtime, {
     ...parseAddress(server),

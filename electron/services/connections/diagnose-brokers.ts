@@ -11,7 +11,7 @@ export const MAX_DIAGNOSED = 50
 
 export type BrokerAddress = Pick<BrokerDiagnosis, 'brokerId' | 'address'>
 
-/** Returns all diagnoses at the start and after each step. */
+/** Yields all diagnoses at the start and after each step. */
 export async function* diagnoseBrokers(
   brokers: readonly BrokerAddress[],
   context: StepContext,
@@ -62,8 +62,8 @@ async function requestVersions({ runtime, signal }: StepContext, address: string
     )
     return `Supports ${apiKeys.length} APIs`
   } catch (cause) {
-    // The client lists all addresses that it has tried. Here, there is only one address, which the page
-    // already shows.
+    // The client's error lists all addresses that it has tried. Here, there is only one address, which the UI already
+    // shows.
     throw new AppError(
       'not-connected',
       describeError(cause).replace(/^No broker could be reached: \S+: /, ''),

@@ -1,4 +1,4 @@
-/** Checks of a connection test that need a response of the cluster. */
+/** The steps of a connection test that query the cluster. */
 import { KafkaClient, KafkaError } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { SECOND_MS } from '#broker/base/units'
@@ -16,10 +16,10 @@ interface Limits {
 /** A larger difference between the clocks makes timestamps and SASL tokens unreliable. */
 const MAX_CLOCK_DIFFERENCE_MS = 5 * SECOND_MS
 
-/** The type of a broker in DescribeConfigs. */
+/** The resource type BROKER in DescribeConfigs. */
 const BROKER_RESOURCE = 4
 
-/** The operations on the cluster that the pages need, by their bit in Kafka's protocol, and what is missing without them. */
+/** The cluster operations that the UI needs, each with its protocol bit and the features that depend on it. */
 const CLUSTER_OPERATIONS: readonly (readonly [number, string, string])[] = [
   [8, 'Describe', 'the quorum and log directories stay hidden'],
   [10, 'DescribeConfigs', 'broker settings stay hidden'],
@@ -28,7 +28,7 @@ const CLUSTER_OPERATIONS: readonly (readonly [number, string, string])[] = [
   [11, 'AlterConfigs', 'broker settings cannot be changed'],
 ]
 
-/** Names the operations on the cluster that this user may not use. */
+/** Reports the cluster permissions that the user lacks. */
 export async function checkPermissions(client: KafkaClient, limits: Limits): Promise<StepResult> {
   let operations: number
   try {
@@ -97,7 +97,7 @@ export async function findAddressOf(
         },
         { broker: 'any', timeoutMs: STEP_TIMEOUT_MS, signal },
       )
-      // Without permission, the broker still checks the id first.
+      // The broker validates the id before it checks permissions.
       const error = errorNameOf(results[0]?.errorCode ?? -1)
       if (error !== 'INVALID_REQUEST') return address
     } catch {

@@ -33,7 +33,7 @@ interface TestContext extends StepContext {
   readonly access: ClientAccess | null
 }
 
-/** Returns each step when it is finished. The test ends if a step fails for all servers. @throws AppError invalid-input. */
+/** Yields each step as it finishes. The test ends if a step fails for all servers.  @throws AppError invalid-input. */
 export async function* testConnection(input: TestSettings & StepContext): AsyncGenerator<TestStep> {
   const { runtime, signal, ...settings } = input
   const access = clientAccessOf(settings.security, settings.secrets)
@@ -80,7 +80,7 @@ async function withProtocolAdvice(context: TestContext, step: TestStep): Promise
   return detail === null ? step : { ...step, target: server, detail }
 }
 
-/** Returns a context whose connections use only some layers of the access. */
+/** Returns a context with some client settings turned off, to test TCP, TLS and SASL separately. */
 function layerOf(context: TestContext, without: Partial<ClientAccess>): StepContext {
   const { runtime, signal, access } = context
   if (access === null) return context

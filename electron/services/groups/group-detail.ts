@@ -19,7 +19,7 @@ const KINDS: Readonly<Record<string, GroupListing['kind']>> = {
   streams: 'streams',
 }
 
-/** Kafka's group type in any letter case. Old brokers return no type, because all groups are classic groups. */
+/** Normalizes Kafka's group type. Old brokers return no type, because they have only classic groups. */
 export function kindOf(groupType: string): GroupListing['kind'] {
   return groupType === '' ? 'classic' : (KINDS[groupType.toLowerCase()] ?? 'unknown')
 }

@@ -1,4 +1,4 @@
-/** Area `groups`: the list, statistics for visible rows, and one group in detail. */
+/** The `groups` service: the list, statistics for visible rows, and one group in detail. */
 
 import type { KafkaClient } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'

@@ -5,9 +5,9 @@ import type { ClusterMetadata } from '#broker'
 export const OFFSETS_TOPIC = '__consumer_offsets'
 
 /**
- * Returns the coordinators whose groups may be missing. These are the brokers that did not respond (`failed`), and
- * the brokers that are down and have a partition of the offsets topic without a leader. If the partition has a new
- * leader, the new coordinator has returned the groups.
+ * Returns the coordinators whose groups may be missing: brokers that did not respond (`failed`), and offline brokers
+ * that host a leaderless `__consumer_offsets` partition. If such a partition has a new leader, that broker has already
+ * listed the groups.
  * @returns broker ids in ascending order.
  */
 export function missingCoordinators(failed: readonly number[], metadata: ClusterMetadata): number[] {

@@ -1,4 +1,4 @@
-/** Computes the samples of a time interval from the sweeps at the start and the end of the interval. */
+/** Computes samples from two consecutive sweeps. A sweep is one reading of all offsets and groups of a cluster. */
 import { partitionKey } from '../read-offsets.ts'
 import type { GroupPartitionSample, GroupSample, Sweep } from './read-sweep.ts'
 

@@ -1,4 +1,4 @@
-/** The history area: groups and topics over time, from the samples. */
+/** The `history` service: groups and topics over time, from the samples. */
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import type { GroupFigures, GroupPoint } from '#contract/history'
@@ -11,13 +11,13 @@ import { SAMPLE_INTERVAL_MS } from './sampler.ts'
 
 const HOUR_S = 3_600
 
-/** Current rates are averages of this time. */
+/** Current rates are averaged over this period. */
 const RATE_S = 60
 
-/** Samples before this time are not read. If an unread record is older, its age is a minimum. */
+/** Older samples are not read. For an older unread record, the reported age is a lower bound. */
 const MAX_AGE_S = 6 * HOUR_S
 
-/** Minimum length of a point. Some shorter points would contain no sample. */
+/** Minimum bucket width. Narrower buckets could contain no sample. */
 const MIN_BUCKET_S = (2 * SAMPLE_INTERVAL_MS) / 1_000
 const MIN_SUMMARY_BUCKET_S = 120
 
@@ -42,7 +42,7 @@ export function createHistoryService({ store, clock, last }: HistoryParts): AppS
     const toS = Math.ceil(range.toMs / 1_000)
     const minimum = firstS < nowS() - FULL_DETAIL_S ? MIN_SUMMARY_BUCKET_S : MIN_BUCKET_S
     const bucketS = Math.max(minimum, Math.ceil((toS - firstS) / range.pointCount))
-    // The start is a multiple of the point length, so that points keep their values when the range moves.
+    // The start is a multiple of the bucket width, so that points keep their values when the range moves.
     return { fromS: Math.floor(firstS / bucketS) * bucketS, toS, bucketS }
   }
 
@@ -86,7 +86,7 @@ export function createHistoryService({ store, clock, last }: HistoryParts): AppS
     })
   }
 
-  /** The figures of all groups, computed once for each sweep. */
+  /** The statistics of all groups, computed once for each sweep. */
   const figuresBySweep = new WeakMap<Sweep, Promise<GroupFigures[]>>()
 
   return {

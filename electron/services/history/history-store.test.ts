@@ -128,7 +128,7 @@ describe('member spans', () => {
     })
   const spans = () => store.spans(CONNECTION, 'billing', { fromS: first, toS: first + 1_000 })
 
-  it('touch, and have no members while the group is empty', async () => {
+  it('are contiguous, and have no members while the group is empty', async () => {
     await updateAt(0, [BILLING], true)
     await updateAt(10)
     await updateAt(20, [])

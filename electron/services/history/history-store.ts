@@ -14,7 +14,7 @@ export const FULL_DETAIL_S = 7 * DAY_S
 /** Older samples are deleted. */
 const RETENTION_S = 90 * DAY_S
 
-/** The oldest day is deleted while the database is larger. */
+/** While the database exceeds this size, the oldest day is deleted. */
 const MAX_DATABASE_BYTES = 1_024 ** 3
 
 /** Totals are in a separate table, because most queries need only totals. */
@@ -37,7 +37,7 @@ export const HISTORY_SCHEMA = `
   );
   CREATE TABLE IF NOT EXISTS history_summarized (until INTEGER);`
 
-/** A condition for a list of series, which is a parameter with comma-separated ids. */
+/** An SQL condition that selects series. Its parameter is a comma-separated list of ids. */
 const IN_LIST = (parameter: string) =>
   `series IN (SELECT TRY_CAST(unnest(string_split(${parameter}, ',')) AS INTEGER))`
 
@@ -139,8 +139,8 @@ export class HistoryStore {
   }
 
   /**
-   * Estimates the age of the oldest unread record of each series at the last sample of the series: the
-   * records written since then are the lag. Series with an unknown lag, or with a single sample, are missing.
+   * Estimates the age of the oldest unread record of each series. Goes back from the last sample until the produced
+   * records add up to the lag. Omits series with an unknown lag or a single sample.
    */
   async ages(
     connectionId: ConnectionId,

@@ -35,7 +35,7 @@ export interface GroupSample {
 /** The state of a cluster at one time. Groups and partitions that could not be read are missing. */
 export interface Sweep {
   readonly timeMs: number
-  /** By `partitionKey`. */
+  /** Keyed by `partitionKey`. */
   readonly endOffsets: ReadonlyMap<string, number>
   readonly groups: readonly GroupSample[]
 }

@@ -10,10 +10,10 @@ import { readSweep, type SampledMember, type Sweep } from './read-sweep.ts'
 /** Minimum time between two samples of a cluster. */
 export const SAMPLE_INTERVAL_MS = 10_000
 
-/** A large or slow cluster is sampled less often: sampling takes at most this part of the time, mostly to wait for responses. */
+/** Sampling takes at most this fraction of wall-clock time, so a large or slow cluster is sampled less often. */
 const MAX_BUSY_PART = 0.05
 
-/** Counts of a longer interval are not stored: the app was suspended, or the cluster was not reachable. */
+/** Counts over a longer interval are not stored: the app was suspended, or the cluster was not reachable. */
 const MAX_GAP_MS = 15 * 60_000
 
 const TIDY_INTERVAL_MS = 3_600_000
@@ -95,7 +95,8 @@ export class Sampler {
     try {
       const current = await readSweep(client(id), { nowMs: () => clock.nowMs(), signal: this.#abort.signal })
       cluster.last = current
-      // Only two slow samples in a row cause a pause. One sample is often slow during a failure, when the history matters most.
+      // Back off only after two slow samples in a row. One sample is often slow during a failure, when the history
+      // matters most.
       const durationMs = clock.monotonicMs() - startedAtMs
       cluster.nextSampleMs = startedAtMs + Math.min(durationMs, cluster.lastDurationMs) / MAX_BUSY_PART
       cluster.lastDurationMs = durationMs

@@ -16,7 +16,7 @@ export const MAX_RUNNING_JOBS = 20
 /** Maximum number of ended jobs in the list. The activity log contains all jobs. */
 export const MAX_ENDED_JOBS = 50
 
-/** Minimum time between two progress reports to the pages. */
+/** Minimum time between two progress reports to the UI. */
 const REPORT_INTERVAL_MS = 100
 
 interface RunningJob extends Pick<JobSpec, 'setPaused'> {

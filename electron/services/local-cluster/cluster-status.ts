@@ -1,4 +1,4 @@
-/** Converts the state of the supervisor for the contract. */
+/** Converts the state of the supervisor for the UI. */
 import path from 'node:path'
 import type { LocalCluster } from '#broker'
 import type { LocalClusterStatus, LocalNode } from '#contract/local-cluster'

@@ -1,4 +1,4 @@
-/** Area `localCluster`: gives the page access to the supervisor. */
+/** The `localCluster` service: lets the UI control the built-in cluster. */
 
 import type { LocalCluster } from '#broker'
 import type { AppServices } from '#contract'

@@ -3,7 +3,7 @@ import { TRAFFIC_STEP_MS, TrafficLog } from './traffic.ts'
 
 const STEP = TRAFFIC_STEP_MS
 
-/** Counts every step, with the same number of records in each. */
+/** Returns counter readings that grow by the same number of records at each step. */
 const countsOf = (perStep: number, { from = 0, to = 10 } = {}) =>
   Array.from({ length: to - from + 1 }, (_, index) => ({
     atMs: 1_000 + (from + index) * STEP,
@@ -11,7 +11,7 @@ const countsOf = (perStep: number, { from = 0, to = 10 } = {}) =>
   }))
 
 describe('TrafficLog', () => {
-  it('adds the records of all nodes, also between their counts', () => {
+  it('sums the records of all nodes, and interpolates between readings', () => {
     const log = new TrafficLog()
     log.addNode(1, countsOf(30))
     log.addNode(

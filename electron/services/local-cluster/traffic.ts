@@ -16,7 +16,7 @@ type NodeCount = NonNullable<LocalCluster['nodes'][number]['metrics']>['recordCo
 export interface DemoDelays {
   /** Records that were stored late. */
   readonly delayedCount: number
-  /** Records that wait at the moment. */
+  /** Records that are still pending. */
   readonly waitingCount: number
   /** Records that were not stored. */
   readonly lostCount: number
@@ -33,7 +33,7 @@ export class TrafficLog {
   readonly #countsByNode = new Map<number, NodeCount[]>()
   #delays: readonly { readonly atMs: number; readonly delays: DemoDelays }[] = []
 
-  /** Call it every second. Earlier counts are ignored. */
+  /** Call it every second. Readings that were already added are ignored. */
   addNode(nodeId: number, counts: readonly NodeCount[]): void {
     const known = this.#countsByNode.get(nodeId) ?? []
     const lastMs = known.at(-1)?.atMs ?? 0

@@ -15,13 +15,13 @@ import {
 type Schemas = Pick<SchemaDecoders, 'find'>
 
 /**
- * A record with the texts that the page shows as key and value. Conditions compare these texts. A scan uses one instance
- * for all records.
+ * A record with its key and value decoded as the UI shows them. Filters match against this text. A scan uses one
+ * instance for all records.
  */
 export class DecodedRecord extends RecordView {
   readonly #formats: PayloadFormats
   readonly #schemas: Schemas | null
-  /** True if the bytes of payloads without a schema are the shown text. */
+  /** True if payloads without a schema are shown as plain UTF-8. */
   readonly #isText: boolean
   #parts: Readonly<Record<PayloadPart, DecodablePart | null>> = NO_PARTS
   #texts: Partial<Record<PayloadPart, SchemaText>> = {}
@@ -53,7 +53,7 @@ export class DecodedRecord extends RecordView {
     return null
   }
 
-  /** Returns the opened record with its decoded payloads: `record` itself if its bytes are the shown text. */
+  /** Returns the current record with decoded payloads, or `record` itself if it needs no decoding. */
   show(record: RecordView): RecordView {
     if (this.#isText && this.#parts === NO_PARTS) return record
     this.copyFrom(record)
@@ -73,7 +73,7 @@ export class DecodedRecord extends RecordView {
     return text
   }
 
-  /** Returns false if the texts of all records in the decompressed bytes of a batch are in these bytes. */
+  /** Returns false if no record in a decompressed batch needs decoding, so that filters can search the raw bytes. */
   canDiffer(bytes: Buffer): boolean {
     return !this.#isText || (this.#schemas !== null && hasSchemaPayloads(bytes))
   }

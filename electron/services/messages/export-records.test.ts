@@ -21,7 +21,7 @@ const client: ExportOptions['client'] = {
   metadata: async () =>
     ({
       topics: new Map([['t', { name: 't', error: null, partitions: [{ partition: 0, leaderId: 1 }] }]]),
-    }) as never, // the parts that a scan uses
+    }) as never, // safe: a scan uses only these members
   admin: {
     listGroupOffsets: async () => [],
     listOffsets: async (wanted) =>
@@ -54,7 +54,7 @@ const client: ExportOptions['client'] = {
 }
 
 const input: ScanInput = {
-  connectionId: 'c' as ScanInput['connectionId'], // an id like any other
+  connectionId: 'c' as ScanInput['connectionId'], // any string is a valid id
   topic: 't',
   from: { type: 'earliest' },
   to: { type: 'latest' },

@@ -1,5 +1,5 @@
 /**
- * Writes the records of a scan to a file. The scan waits while the file is written, so the memory is limited. If an
+ * Writes the records of a scan to a file. The scan waits while the file is written, which bounds memory use. If an
  * error prevents the export, the incomplete file is deleted. If the user stops the export, the file stays and is valid.
  */
 import { type FileHandle, open, rm } from 'node:fs/promises'
@@ -16,7 +16,7 @@ const NO_LIMIT = Number.MAX_SAFE_INTEGER
 type FileFormat = Exclude<ExportFormat, 'parquet'> | 'columns'
 
 export interface ExportProgress {
-  /** Number of offsets that were read, and number of all offsets in the range. */
+  /** Number of offsets that were read, and total number of offsets in the range. */
   readonly done: number
   readonly total: number
   readonly recordCount: number

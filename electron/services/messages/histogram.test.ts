@@ -19,7 +19,7 @@ function topicWith(partitions: readonly (readonly number[])[]): PlanSource {
             },
           ],
         ]),
-      }) as never, // the parts of it that the histogram uses
+      }) as never, // safe: the histogram uses only these members
     admin: {
       listGroupOffsets: async () => [],
       listOffsets: async (wanted) =>
@@ -36,7 +36,7 @@ function topicWith(partitions: readonly (readonly number[])[]): PlanSource {
 }
 
 const INPUT: RangeInput & { bucketCount: number } = {
-  connectionId: 'c' as RangeInput['connectionId'], // an id like any other
+  connectionId: 'c' as RangeInput['connectionId'], // any string is a valid id
   topic: 't',
   from: { type: 'earliest' },
   to: { type: 'latest' },

@@ -1,6 +1,6 @@
 /**
  * Estimates the number of records over time without reading records. The broker returns the first offset for a
- * timestamp. The number of records in a bar is the difference between the offsets at its two borders.
+ * timestamp. The number of records in a bar is the difference between the offsets at its two boundaries.
  */
 import type { OffsetRange } from '#broker'
 import type { Clock } from '#broker/base/clock'
@@ -21,9 +21,9 @@ const LOOKUP_TIMEOUT_MS = 8_000
 /** A special timestamp. The broker returns the record with the highest timestamp (KIP-734). */
 const MAX_TIMESTAMP = -3
 
-/** If the records fill a smaller part of the bars, the borders are moved closer to the records. */
+/** If the records fill less than this fraction of the bars, the time range is narrowed. */
 const MIN_FILLED_PART = 0.25
-/** Maximum number of times that the borders are calculated. */
+/** Maximum number of times that the boundaries are calculated. */
 const MAX_ROUNDS = 4
 
 interface Lookup {
@@ -67,7 +67,7 @@ function asScan(input: RangeInput): ScanInput {
   return { ...input, order: 'oldest', limit: 1, readLimit: null, filters: [], predicate: '' }
 }
 
-/** Returns at most `MAX_SAMPLED_PARTITIONS` partitions, in equal steps. */
+/** Returns at most `MAX_SAMPLED_PARTITIONS` partitions, evenly spaced. */
 function sampleOf(ranges: readonly OffsetRange[]): readonly OffsetRange[] {
   const step = Math.max(1, ranges.length / MAX_SAMPLED_PARTITIONS)
   return ranges.filter((_, index) => Math.floor(index / step) !== Math.floor((index - 1) / step))
@@ -79,7 +79,7 @@ interface TimeSpan {
   readonly toMs: number
 }
 
-/** Returns the time of the first and of the last record. The times of the input limit this range. */
+/** Returns the time of the first and of the last record. Both are clamped to the requested range. */
 async function timeSpan(lookup: Lookup, nowMs: number): Promise<TimeSpan> {
   const [firsts, lasts] = await Promise.all([timestampsAt(lookup, 0), timestampsAt(lookup, MAX_TIMESTAMP)])
   const { from, to } = lookup.input
@@ -105,13 +105,13 @@ function offsetsAt({ source, input, signal, ranges }: Lookup, timestampMs: numbe
   )
 }
 
-/** Returns the borders between `bucketCount` bars. */
+/** Returns the boundaries between `bucketCount` bars. */
 function bordersOf({ fromMs, toMs }: TimeSpan, bucketCount: number): readonly number[] {
   const width = (toMs - fromMs) / bucketCount
   return Array.from({ length: bucketCount - 1 }, (_, index) => Math.round(fromMs + width * (index + 1)))
 }
 
-/** Returns the number of records between the borders for all partitions of the lookup. */
+/** Returns the number of records between the boundaries for all partitions of the lookup. */
 async function countsOf(lookup: Lookup, borders: readonly number[]): Promise<readonly number[]> {
   const { ranges } = lookup
   const offsets: (readonly number[])[] = []

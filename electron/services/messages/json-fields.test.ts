@@ -66,7 +66,7 @@ describe('jsonFields', () => {
     expect(fieldsOf(`{"a":${'['.repeat(300)}${']'.repeat(300)}}`, 'a')).toBeNull()
   })
 
-  it('accepts the same objects as JSON.parse, also after a character was changed', () => {
+  it('accepts the same objects as JSON.parse, even after a character was changed', () => {
     const change = fc.record({
       at: fc.nat(),
       character: fc.constantFrom(...'{}[]",:\\0189.eE+-tfn u\n'.split('')),

@@ -22,10 +22,10 @@ const CLOSE_ARRAY = 0x5d
 /** Returned instead of a position if the text is not valid JSON. */
 const INVALID = -1
 
-/** Objects and arrays inside each other. */
+/** Maximum nesting depth. */
 const MAX_DEPTH = 200
 
-/** Bytes that stand for themselves in a string. */
+/** Bytes that need no escaping in a string. */
 const PLAIN = Uint8Array.from({ length: 256 }, (_, byte) =>
   byte < 0x20 || byte === QUOTE || byte === BACKSLASH ? 0 : 1,
 )
@@ -57,7 +57,7 @@ export function jsonFields(range: ByteRange, names: readonly Buffer[]): string |
   return objectEnd !== INVALID && skipSpace(range, objectEnd) === end ? `{${fields}}` : null
 }
 
-/** A key with an escape can stand for any name, so its field is kept. */
+/** A key with an escape can decode to any name, so its field is kept. */
 function isWanted({ bytes, start, end }: ByteRange, names: readonly Buffer[]): boolean {
   for (const name of names) {
     let index = name.length === end - start ? 0 : name.length + 1

@@ -1,4 +1,4 @@
-/** Live tails over scripted partitions, with a clock that the tests move. */
+/** Tests live tails with simulated partitions and a manual clock. */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { expect, it } from 'vitest'
 import { KafkaError } from '#broker'

@@ -26,7 +26,7 @@ export function maskDetail(record: RecordDetail, masker: Masker): RecordDetail {
   }
 }
 
-/** Also replaces the bytes, because the page can show and save them. */
+/** Also replaces the bytes, because the UI can show and save them. */
 export function maskPayload(payload: Payload, masker: Masker): Payload {
   if (payload.kind === 'null') return payload
   if (payload.text === null) return withBytes({ ...payload, ...HIDDEN, isPartial: false })
@@ -52,7 +52,7 @@ function maskPreview<
   return { ...preview, text: maskText(preview.text, masker, preview.isTruncated) }
 }
 
-/** A pattern does not match a value that is cut off. Up to this number of its characters are removed. */
+/** Patterns cannot match a truncated value, so up to this many trailing characters are removed. */
 const CUT_VALUE_CHARACTERS = 256
 
 function maskText(text: string, masker: Masker, isTruncated = false): string {

@@ -1,7 +1,4 @@
-/**
- * Implements the area `messages` of the contract. The reader thread reads the records. Offsets are requested in this
- * thread.
- */
+/** The `messages` service. It looks up offsets itself, and reads records in the reader thread. */
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import { AUTOMATIC_FORMATS } from '#contract/messages'

@@ -1,6 +1,6 @@
 import { type Deferred, deferred } from '#broker/base/deferred'
 
-/** Holds a task while it is paused. */
+/** Blocks a task while it is paused. */
 export class PauseGate {
   #resumed: Deferred<void> | null = null
 

@@ -22,7 +22,7 @@ describe('previewOf', () => {
     expect(previewOf(Buffer.from('AB'), 'hex')).toMatchObject({ kind: 'binary', text: '41 42' })
   })
 
-  it('returns the bytes if the payload has another length than the format', () => {
+  it('returns the bytes if the payload length does not fit the format', () => {
     expect(previewOf(bytesOf('0102'), 'int64')).toMatchObject({ kind: 'binary', text: '01 02' })
   })
 })

@@ -1,8 +1,7 @@
 /**
- * Decides from the bytes of a payload whether its decoded text can contain a text. Searching the bytes takes a fraction of
- * the time of decoding them. Strings have the same bytes in the payload and in the decoded text. Everything else in the
- * decoded text is a name of the schema, a number, a date or a similar value: if the text can be a part of them, the
- * payload must be decoded.
+ * Rules out payloads by searching their raw bytes, which is much faster than decoding them. String fields have the same
+ * bytes before and after decoding. The decoder generates everything else: field names, numbers, dates and similar
+ * values. If the search term could occur in those, the payload must be decoded.
  */
 import type { RecordView } from '#broker'
 import type { SchemaCodec } from '#broker/serde/schema-codec'
@@ -10,7 +9,7 @@ import type { PayloadPart } from '../schema-payload.ts'
 import { compileByteSearch } from './byte-search.ts'
 import { DecodedRecord } from './decoded-record.ts'
 
-/** Returns false if the shown text of the payload does not contain the text. */
+/** Returns false if the decoded payload cannot contain the search term. */
 export type PayloadSearch = (record: RecordView, part: PayloadPart) => boolean
 
 export function compilePayloadSearch(text: string, isCaseSensitive: boolean): PayloadSearch {
@@ -27,30 +26,34 @@ export function compilePayloadSearch(text: string, isCaseSensitive: boolean): Pa
 }
 
 /**
- * Returns the longest part of the text with the same bytes in all payloads: ASCII characters that JSON does not escape.
- * Two letters outside ASCII have the lower-case letters `i` and `k`, so a search that ignores case does not use these.
+ * Returns the longest run of unescaped ASCII characters in the search term, because its bytes are the same in all
+ * payloads. A case-insensitive search also excludes `i` and `k`, which are the lower-case forms of two non-ASCII
+ * letters.
  */
 function searchablePiece(text: string, isCaseSensitive: boolean): string {
   const pieces = text.split(isCaseSensitive ? /[^ !#-[\]-~]/ : /[^ !#-[\]-~]|[ik]/i)
   return pieces.reduce((longest, piece) => (piece.length > longest.length ? piece : longest), '')
 }
 
-/** A text can begin inside an escape sequence of JSON, such as `\n` or `\u001f`. These characters are not in the payload. */
+/**
+ * A search term can begin inside a JSON escape sequence, such as `\n` or `\u001f`. These characters are not in the
+ * payload.
+ */
 const ESCAPE_END = /^(?:[bfnrt]|u?0{0,2}[01]?[\da-f]?)/i
 
 /** Parts of literals, numbers, dates and durations in the decoded text. */
 const WORDS = ['true', 'false', 'null', 'nan', 'infinity', 'dt', 'e', 'm', 'p', 's', 'z']
 
-/** Returns true if the text can be a part of the decoded text that is neither a string nor a name. */
+/** Returns true if the search term could match text that the decoder generates, such as a number or a date. */
 function isGenerated(text: string): boolean {
   const words = text.toLowerCase().match(/[a-z]+/g) ?? []
   return (
     /^[\w+,.:[\]{}-]*$/.test(text) &&
-    words.every((word) => /^[a-f]+$/.test(word) || WORDS.some((known) => known.includes(word))) // a UUID has a to f
+    words.every((word) => /^[a-f]+$/.test(word) || WORDS.some((known) => known.includes(word))) // a to f: UUIDs
   )
 }
 
-/** Returns true for a schema whose names contain the text, or whose strings have other bytes in the payload. */
+/** Returns true if a name in the schema contains the search term, or if decoding changes the bytes of its strings. */
 function compileNameSearch(text: string): (codec: SchemaCodec) => boolean {
   const known = new WeakMap<SchemaCodec, boolean>()
   const lowerCase = text.toLowerCase()

@@ -1,4 +1,4 @@
-/** Converts payloads for the page: null, empty, JSON, text or binary. */
+/** Converts payloads for the UI: null, empty, JSON, text or binary. */
 
 import type { Decoder, PayloadSource } from '#broker/serde/decoder'
 import { decodeStart, isJson } from '#broker/serde/text-decoder'
@@ -99,7 +99,7 @@ export function startOfValue(bytes: Buffer, format: PayloadFormat): Payload {
   }
 }
 
-/** Splits a payload into parts that the page can process without a pause. */
+/** Splits a payload into chunks that are small enough not to block the UI. */
 export function* partsOf({ kind, text, base64, undecodedReason }: Payload): Generator<ValuePart> {
   const allBase64 = base64 ?? ''
   const base64Characters = (VALUE_PART_BYTES / 3) * 4

@@ -1,7 +1,7 @@
 /**
  * Runs conditions that a user writes in JavaScript. A condition runs in its own V8 context, without modules, `process`,
- * network access and code from strings. It receives only texts and numbers, so it cannot access objects of this
- * process. The caller limits its time.
+ * network access and `eval`. It receives only strings and numbers, so it cannot access objects of this process. The
+ * caller enforces a time limit.
  */
 import vm from 'node:vm'
 import type { RecordView } from '#broker'
@@ -10,8 +10,8 @@ import { jsonFields } from './json-fields.ts'
 import type { RecordTest } from './record-filter.ts'
 
 /**
- * A failed dynamic import returns an error object of this process. A condition could use this object to leave its
- * context.
+ * A failed dynamic import returns an error object of this process. A condition could use this object to escape the
+ * sandbox.
  */
 const FORBIDDEN = /\bimport\b/
 

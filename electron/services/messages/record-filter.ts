@@ -19,7 +19,7 @@ export interface RecordTest {
 export function compileFilter(filter: RecordFilter): RecordTest {
   const { target, operator, isNegated } = filter
   const test = isTextSearch(target, operator) ? textSearch(filter) : valueTest(filter)
-  // A batch without the text contains only matches of a negated filter, so a negated filter never excludes a batch.
+  // A negated filter never excludes a batch: if the batch lacks the text, all its records match.
   return isNegated ? { canMatch: () => true, matches: (...args) => !test.matches(...args) } : test
 }
 
@@ -68,7 +68,7 @@ function fieldTest(
   const isSearch = operator === 'contains' || operator === 'equals'
   const canContain = compilePayloadSearch(isSearch ? value : '', isCaseSensitive)
   const fieldName = path.findLast((name) => !/^\d+$/.test(name))
-  // Names with other characters can be escaped in JSON, so their bytes are unknown.
+  // Names with special characters can be escaped in JSON, so their bytes are unknown.
   const search =
     fieldName !== undefined && /^[\w-]+$/.test(fieldName) ? compileByteSearch(fieldName, true) : null
   return {

@@ -6,7 +6,7 @@ import { compilePredicate } from './predicate.ts'
 import { compileFilter, type RecordTest } from './record-filter.ts'
 import { TimeLimit, TimeLimitError } from './time-limit.ts'
 
-/** Maximum time of the conditions for the records that are decoded in one slice of a few milliseconds. */
+/** Time limit for evaluating the conditions on one slice of records. A slice normally takes a few milliseconds. */
 const MAX_SLICE_MS = 2_000
 
 export class RecordMatcher {
@@ -16,7 +16,7 @@ export class RecordMatcher {
   readonly #timeLimit: TimeLimit | null
   #offset = -1
 
-  /** @throws AppError invalid-input for a condition that cannot be read. */
+  /** @throws AppError invalid-input for an invalid condition. */
   constructor({ filters, predicate }: Pick<ScanInput, 'filters' | 'predicate'>) {
     const tests = filters.map(compileFilter)
     if (predicate.trim() !== '') tests.push(compilePredicate(predicate))
@@ -26,12 +26,15 @@ export class RecordMatcher {
     this.#timeLimit = canLoop ? new TimeLimit() : null
   }
 
-  /** Returns false if no record in the decompressed bytes of a batch can match. The bytes must contain the shown texts. */
+  /**
+   * Returns false if no record in the decompressed bytes of a batch can match. Use it only for batches whose payloads
+   * need no decoding.
+   */
   canMatch(bytes: Buffer): boolean {
     return this.#tests.every((test) => test.canMatch(bytes))
   }
 
-  /** `record` returns the texts that the page shows as key and value. */
+  /** `record` returns the decoded key and value. */
   matches(record: RecordView, partition: number): boolean {
     this.#offset = record.offset
     return this.#tests.every((test) => test.matches(record, partition))

@@ -16,7 +16,7 @@ import { payloadOf, startOfValue } from './payload.ts'
 export interface PayloadReader {
   /** Returns the complete payload. */
   readonly whole: (part: PayloadPart) => Promise<Payload>
-  /** As `whole`, but returns only the beginning of a large payload. */
+  /** Like `whole`, but returns only the beginning of a large payload. */
   readonly start: (part: PayloadPart) => Promise<Payload>
 }
 
@@ -79,7 +79,7 @@ async function describeSchema(
   const { key, isInHeader } = payload
   const unknown = { key, isInHeader, type: null, subject: null, version: null, message: null }
   if ('reason' in decoder) return unknown
-  // Without the subject, the other facts are still useful.
+  // The payload is still useful if the subject lookup fails.
   const versions = typeof key === 'number' ? await schemas?.registry.versionsOf(key).catch(() => []) : []
   const own = versions?.findLast(({ subject }) => subject === `${topic}-${part}`) ?? versions?.[0]
   return {

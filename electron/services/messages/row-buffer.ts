@@ -51,7 +51,7 @@ export class RowBuffer {
     return row
   }
 
-  /** Removes the first rows until the others are within `most`. Keeps at least one row. */
+  /** Drops rows from the front until the buffer fits the limits. Keeps at least one row. */
   keepLast(most: { readonly rows: number; readonly bytes: number }): void {
     while (this.length > 1 && (this.length > most.rows || this.#sizeBytes > most.bytes)) this.takeFirst()
   }

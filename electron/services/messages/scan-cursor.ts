@@ -1,8 +1,7 @@
 /**
- * The state of one partition in a scan: the position, and the rows that wait to be merged. A scan from old to new
- * records reads the range once. A scan from new to old records starts at the end of the range. It reads one window of
- * offsets after another, each from its first to its last offset. Rows are returned in offset order, or in the reverse
- * order.
+ * The state of one partition in a scan: the position, and the rows that wait to be merged. An oldest-first scan reads
+ * the range once. A newest-first scan starts at the end of the range. It reads one window of offsets after another,
+ * each from its first to its last offset. Rows are returned in offset order, or in the reverse order.
  */
 
 import type { PartitionReader, UnreadableBatch } from '#broker'
@@ -24,7 +23,7 @@ export interface Share {
 export interface CursorOptions {
   readonly direction: Direction
   readonly share: Share
-  /** Number of offsets in the first window of a scan from new to old records. */
+  /** Number of offsets in the first window of a newest-first scan. */
   readonly window: number
 }
 
@@ -32,10 +31,10 @@ export interface CursorOptions {
 const WINDOW_GROWTH = 4
 const MAX_WINDOW = 1_048_576
 
-/** More records are read when the buffered rows are below this part of the share. */
+/** Reading resumes when the buffer falls below this fraction of its limit. */
 const REFILL_AT = 0.5
 
-/** Maximum number of skipped batches after rows that were not returned yet. */
+/** Maximum number of skipped batches that wait to be reported. */
 const MAX_PENDING_SKIPPED = 1_000
 
 export class PartitionCursor {
@@ -46,16 +45,16 @@ export class PartitionCursor {
   /** The current error of the partition. If `hasFailed` is true, the error is permanent. */
   error: string | null = null
   hasFailed = false
-  /** True while the schema of the next record is loaded. */
+  /** True while the schema of the next record is loading. */
   isWaiting = false
-  /** Timestamp of the last record that was read, in the order of the scan. Null before the first record. */
+  /** Timestamp of the last record that was read, in scan order. Null before the first record. */
   frontierMs: Int64 | null = null
   readonly #direction: Direction
   readonly #share: Share
   #from: number
   readonly #to: number
   readonly #backlogEnd: number
-  /** In a scan from new to old records, all offsets from this one on were read. */
+  /** In a newest-first scan, all offsets from this one on were read. */
   #unread: number
   #found = new RowBuffer()
   #window: number
@@ -126,7 +125,7 @@ export class PartitionCursor {
     return to > this.#from ? { partition, from: this.#from, to } : null
   }
 
-  /** Pauses the reader while the buffer is full. Opens the next window of a scan from new to old records. */
+  /** Pauses the reader while the buffer is full. Opens the next window of a newest-first scan. */
   prepare(): void {
     const isHungry = this.isHungry
     this.reader.isPaused = !isHungry

@@ -9,15 +9,15 @@ export interface MergeOptions {
   /** Returns whether the merge waits for the next row of a partition without a buffered row. */
   readonly waitsFor: (cursor: PartitionCursor) => boolean
   /**
-   * True if the scan has conditions. A partition can then have no match for a long time. So the scan uses the timestamp
-   * of its last record instead of its next row. Timestamps usually increase with the offsets.
+   * True if the scan has conditions. A partition can then have no match for a long time. The merge therefore uses the
+   * timestamp of the last record read instead of waiting for a match. Timestamps usually increase with the offsets.
    */
   readonly isFiltered: boolean
 }
 
 /**
- * Returns the next rows in the order of the scan. Returns no rows while another partition can have an earlier row, or a
- * later row in a scan from new to old records. Rows with equal timestamps are sorted by partition.
+ * Returns the next rows in scan order. Returns no rows while another partition can have an earlier row, or a later row
+ * in a newest-first scan. Rows with equal timestamps are sorted by partition.
  */
 export function takeMerged(cursors: readonly PartitionCursor[], options: MergeOptions): RecordPreview[] {
   const rows: RecordPreview[] = []
@@ -38,13 +38,13 @@ function nextOf(
   const isForward = direction === 'forward'
   const precedes = (left: Int64, right: Int64) => (isForward ? left < right : left > right)
   let best: { readonly cursor: PartitionCursor; readonly time: Int64 } | null = null
-  /** Partitions without a buffered row can have rows from this time on. */
+  /** The next timestamp that a partition without buffered rows could still return. */
   let frontier: Int64 | null = null
   for (const cursor of cursors) {
     const head = isForward ? cursor.rows.first : cursor.rows.last
     if (head !== undefined) {
       const time = int64FromJson(head.timestampMs)
-      // Cursors are in partition order. A scan from new to old records uses the reverse order.
+      // Cursors are in partition order. A newest-first scan uses the reverse order.
       if (best === null || precedes(time, best.time) || (time === best.time && !isForward))
         best = { cursor, time }
     } else if (waitsFor(cursor)) {

@@ -35,7 +35,7 @@ export interface ScanPlan {
   readonly isLimited: boolean
 }
 
-/** Number of existing records at the start of a live tail. They fill the page. */
+/** Number of existing records that a live tail shows at its start. */
 const LIVE_BACKLOG = 50
 
 /** The functions of the Kafka client that are needed to calculate the ranges. */
@@ -87,8 +87,8 @@ export async function planScan(source: PlanSource, input: ScanInput, signal: Abo
 }
 
 /**
- * Returns the first `readLimit` offsets in the order of the scan, and the other offsets. The part of each partition is
- * proportional to its number of offsets. So the parts usually cover the same time.
+ * Splits the ranges into the first `readLimit` offsets in scan order, and the rest. Each partition contributes in
+ * proportion to its size, so all partitions usually cover the same period.
  */
 function limitRanges(
   ranges: readonly OffsetRange[],
@@ -204,7 +204,7 @@ function endOf({ to, ranges }: ScanInput): RangeEnd {
 }
 
 function startOf({ from, ranges }: ScanInput): RangeStart {
-  // A continued scan starts at its own ranges. This start only excludes offsets that were deleted.
+  // A continued scan has explicit ranges. The log start offset is needed only to skip deleted records.
   if (ranges !== undefined) return { type: 'earliest' }
   switch (from.type) {
     case 'earliest':

@@ -29,7 +29,7 @@ import { rowOf } from './record-rows.ts'
 import { type CursorOptions, PartitionCursor } from './scan-cursor.ts'
 import { type PlanSource, planLatePartition, type ScanPlan } from './scan-ranges.ts'
 
-/** Maximum time of decoding before other work can run. */
+/** Maximum decoding time before the scan yields to the event loop. */
 const SLICE_MS = 16
 /** Number of records and bytes after which the time is checked. */
 const CLOCK_CHECK_RECORDS = 64
@@ -54,16 +54,11 @@ const MAX_WAITING_BYTES = 64 * 1024 * 1024
 /** Maximum number of rows that were read and not returned yet, for all partitions. */
 const MAX_WAITING_ROWS = 100_000
 
-/**
- * The limit divided by the number of partitions is the equal part of a partition. A partition can buffer `SHARE_FACTOR`
- * times this part, and at least `MIN_SHARE_ROWS`.
- */
+/** A partition can buffer this multiple of (limit ÷ partition count), and at least `MIN_SHARE_ROWS` rows. */
 const SHARE_FACTOR = 4
 const MIN_SHARE_ROWS = 16
 
-/**
- * Additional offsets in the first window of a scan from new to old records. With them, one window is usually enough.
- */
+/** Additional offsets in the first window of a newest-first scan. With them, one window is usually enough. */
 const NEWEST_SLACK = 10
 
 /** The parts of a client that a scan needs. */
@@ -136,7 +131,7 @@ export class ScanRun {
     this.#reader = new RecordReader(options.client, {
       runtime: { clock, random },
       isolation: input.isolation,
-      // The end of a transaction is in the log after its records, so a live tail cannot know it.
+      // The transaction marker follows the records, so a live tail cannot know whether they will be aborted.
       marksAborted: input.isolation === 'readUncommitted' && !isLive,
       maxWaitMs: isLive ? LIVE_WAIT_MS : SCAN_WAIT_MS,
       fetchTimeoutMs: MAX_FAILING_MS,
@@ -228,7 +223,7 @@ export class ScanRun {
     }
   }
 
-  /** Reads until the time is over, the cursor is full, or the filter has excluded a batch. */
+  /** Reads until the time slice ends, the cursor is full, or the filter has excluded a batch. */
   #readRecords(cursor: PartitionCursor, untilMs: number): void {
     let records = 0
     let bytes = 0
@@ -277,7 +272,7 @@ export class ScanRun {
     })
   }
 
-  /** Adds the excerpts of a search and the mark of an aborted transaction. */
+  /** Adds search excerpts, and flags records of aborted transactions. */
   #completeRow(row: RecordPreview, record: RecordView, isAborted: boolean): RecordPreview {
     const marked = isAborted ? { ...row, isAborted } : row
     // An excerpt can start inside of a hidden field, so masked rows have none.

@@ -1,4 +1,4 @@
-/** Scans over scripted partitions: real batches, a clock that moves only when everything waits. */
+/** Tests scans with simulated partitions and real batches. The clock advances only when all tasks are waiting. */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import { KafkaError } from '#broker'
@@ -18,14 +18,14 @@ function notGzip(batch: Buffer): Buffer {
   return signed(spoiled)
 }
 
-/** A batch whose records end before their count is reached. */
+/** A batch with fewer records than its header declares. */
 function cutRecords(batch: Buffer): Buffer {
   const spoiled = Buffer.from(batch.subarray(0, batch.length - 4))
   spoiled.writeInt32BE(spoiled.length - 12, 8)
   return signed(spoiled)
 }
 
-/** With a valid checksum. */
+/** Recomputes the checksum. */
 function signed(batch: Buffer): Buffer {
   writeCrc(batch, 0, batch.length)
   return batch
@@ -78,7 +78,7 @@ class BusyClock extends ManualClock {
   }
 }
 
-/** Partitions of very different speed, with times that interleave. */
+/** Partitions with very different rates and interleaved timestamps. */
 function topic(): FakePartition[] {
   const random = new SeededRandom(7)
   return [400, 30, 3, 0, 150].map((count) => {
@@ -365,7 +365,7 @@ describe('a batch that cannot be decoded', () => {
     const timestamps: number[] = []
     const log = clientOn([{ timestamps, spoil: spoilAt(7) }])
     const fetchBatches: typeof log.fetchBatches = async (query) => {
-      await nextTurn() // an empty answer takes time as well
+      await nextTurn() // an empty response also takes time
       return log.fetchBatches(query)
     }
     const client = { ...log, fetchBatches }
@@ -392,7 +392,7 @@ describe('a batch that cannot be decoded', () => {
 
   it('makes its partition fail if the end of the batch is unknown', async () => {
     const spoil = (batch: Buffer) => {
-      batch.writeInt8(9, 16) // no magic byte there is
+      batch.writeInt8(9, 16) // an invalid magic byte
       return batch
     }
     const { names, errors, reason } = await run(

@@ -2,7 +2,7 @@
  * Runs a scan and returns its rows and its progress. Rows of all partitions are merged by timestamp. The scan ends when
  * the whole range of every readable partition was read, when the limit is reached, or when it is cancelled. At the
  * limit, it returns the remaining ranges, so that another scan can continue without missing or repeated records. The
- * scan reads only while the caller takes its events. So a slow page slows down the scan.
+ * scan reads only as fast as the caller consumes its events.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises'
 import { ChangeNotifier } from '#broker/base/change-notifier'

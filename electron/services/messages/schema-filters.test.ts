@@ -1,4 +1,7 @@
-/** Filters decode as little of a payload as possible. They must select the same records as filters on the shown text. */
+/**
+ * Filters decode as little of a payload as possible. They must select the same records as filters on the displayed
+ * text.
+ */
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
@@ -35,7 +38,7 @@ function fieldsOf(text: string, span: JsonSpan = jsonRoot(text), path: readonly 
   return fields
 }
 
-/** Filters for values that are in the text, and for others. */
+/** Generates filters for values that occur in the text, and for values that do not. */
 function filterFor(text: string): fc.Arbitrary<RecordFilter> {
   const fields = [
     ...fieldsOf(text),
@@ -80,7 +83,7 @@ function decoderFor(type: SchemaText['type'], text: string): Decoder {
   return { schema, codec: openSchemaCodec(schema) }
 }
 
-/** Compares the result for a payload with the result for its shown text. */
+/** Compares the result for a payload with the result for its displayed text. */
 function expectSameResult(decoder: Decoder, payload: Buffer, random: fc.GeneratorValue): void {
   const { codec } = decoder
   const value = withSchemaFrame(0x416461, payload)
@@ -88,7 +91,7 @@ function expectSameResult(decoder: Decoder, payload: Buffer, random: fc.Generato
   try {
     shown = Buffer.from(codec.decode(payload))
   } catch {
-    // The page shows the bytes.
+    // The UI shows the bytes.
   }
   const record = recordOf(value)
   const filter = random(filterFor, shown.toString('utf8'))

@@ -1,6 +1,6 @@
 /**
  * The batches of a partition that cannot be decoded. A batch is reported when the scan has returned all rows before it.
- * Batches in the remaining ranges are not reported, because the next scan reads and reports them.
+ * The next scan reports the batches beyond the offset where this scan stopped.
  */
 import type { SkippedBatches } from '#contract/messages'
 

@@ -17,7 +17,7 @@ export interface HistorySample {
     readonly state?: string
     readonly members: readonly unknown[]
   }[]
-  /** The total of a group or topic has the partition -1. */
+  /** Partition -1 holds the total for a group or topic. */
   readonly samples: readonly {
     readonly groupId: string
     readonly topic: string
@@ -113,7 +113,7 @@ export function historySamples(
   return result
 }
 
-/** Returns the brokers that have left or joined. Without them, returns the number of moved leaders. */
+/** Returns an event for each broker that left or joined. If there is none, reports the number of leader changes. */
 export function metadataEvents(before: Metadata, after: Metadata): UntimedEvent[] {
   const onlyIn = (one: Metadata, other: Metadata) =>
     one.brokers.filter(({ brokerId }) => !other.brokers.some((broker) => broker.brokerId === brokerId))

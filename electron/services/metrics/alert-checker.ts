@@ -9,7 +9,7 @@ const MAX_HISTORY = 200
 const MAX_MISSING_MS = 300_000
 
 interface Progress {
-  /** The time since which each series is beyond the threshold. */
+  /** When each series crossed the threshold. */
   readonly sinceMs: ReadonlyMap<string, number>
   readonly hasData: boolean
   readonly lastDataMs: number
@@ -33,9 +33,9 @@ export class AlertChecker {
     return progress.sinceMs.size > 0 ? 'pending' : 'ok'
   }
 
-  /** Returns the alerts that have started or are resolved, without those of silenced rules. */
+  /** Returns the alerts that started or resolved in this check. Omits silenced rules. */
   check(rules: readonly AlertRule[], samples: readonly Sample[], nowMs: number): Alert[] {
-    // Time without checks does not count for the duration of a rule.
+    // A gap between checks does not count towards a rule's `forMs`.
     if (nowMs < this.#checkedAtMs || nowMs - this.#checkedAtMs > MAX_PAUSE_MS) this.#progress.clear()
     this.#checkedAtMs = nowMs
     return rules.flatMap((rule) => {
@@ -44,7 +44,7 @@ export class AlertChecker {
     })
   }
 
-  /** Forgets the progress of a rule and ends its alert. */
+  /** Resets the pending state of a rule and ends its alert. */
   reset(ruleId: string, nowMs: number): void {
     this.#progress.delete(ruleId)
     this.#end(ruleId, nowMs)

@@ -1,4 +1,4 @@
-/** Takes the samples of one cluster. Each source can fail without the others, and then leaves a gap. */
+/** Samples one cluster. A failed source leaves a gap in its own series only. */
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
@@ -26,13 +26,13 @@ const SAMPLES_PER_SIZE = 6
 /** Configs are compared with every third sample. */
 const SAMPLES_PER_CONFIG_CHECK = 3
 
-/** The metadata of a large cluster is read less often: on average, this number of partitions per sample. */
+/** Average number of partitions to describe per sample. Larger clusters refresh their metadata less often. */
 const PARTITIONS_PER_SAMPLE = 10_000
 
-/** The history of a large or slow cluster is sampled less often. Its values are current for this time. */
+/** How long group and topic samples count as current. Large or slow clusters are sampled less often. */
 const MAX_HISTORY_AGE_MS = 300_000
 
-/** After a longer pause, the app was suspended, the cluster was disconnected, or the clock has changed. */
+/** A longer gap means that the app was suspended, the cluster was disconnected, or the clock changed. */
 export const MAX_PAUSE_MS = 3.5 * METRICS_INTERVAL_MS
 
 export interface ClusterSources {
@@ -40,7 +40,7 @@ export interface ClusterSources {
   /** @throws AppError not-connected. */
   readonly client: () => KafkaClient
   readonly endpoints: () => Promise<readonly Endpoint[]>
-  /** The ids of pinned charts and of metrics with rules. */
+  /** The ids of pinned charts and of metrics with alert rules. */
   readonly watchedIds: () => readonly string[]
   readonly signal: AbortSignal
 }
@@ -48,7 +48,7 @@ export interface ClusterSources {
 export class ClusterSampler {
   sampledAtMs: number | null = null
   clusterProblem: string | null = null
-  /** By node. */
+  /** Keyed by node. */
   readonly endpointProblems = new Map<string, string>()
   readonly #sources: ClusterSources
   /** The latest samples by source, and the keys of those that were stored. */
@@ -146,7 +146,7 @@ export class ClusterSampler {
           ? this.#configs.check(metadata, (resources) => client.admin.describeConfigs(resources, options))
           : []
       if (this.#round % (stride * SAMPLES_PER_SIZE) === 0 || !this.#latest.has('sizes')) {
-        // Some managed clusters do not support this request. They have no sizes.
+        // Some managed clusters do not support this request. Their size metrics stay empty.
         const logDirs = await client.admin
           .describeLogDirs(
             metadata.brokers.map(({ brokerId }) => brokerId),

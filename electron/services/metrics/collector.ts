@@ -12,11 +12,11 @@ import type { Endpoint } from './endpoint-reader.ts'
 import type { MetricStore } from './metric-store.ts'
 import { MetricsSettings } from './metrics-settings.ts'
 
-/** Samples are summarized every hour. The first time is earlier, because many sessions are short. */
+/** Samples are summarized every hour. The first run starts sooner, because many sessions are short. */
 const TIDY_INTERVAL_MS = 3_600_000
 const FIRST_TIDY_MS = 300_000
 
-/** Rates of a shorter interval would be imprecise. */
+/** Rates over a shorter interval would be imprecise. */
 const MIN_INTERVAL_MS = 2_000
 
 export interface CollectorOptions {
@@ -43,7 +43,7 @@ export class Collector {
   readonly alerts: Alerts
   /** Why the last sample was not stored, or null. */
   storageProblem: string | null = null
-  /** The time of the last sample whose write has ended. */
+  /** The time of the last sample whose database write has finished. */
   readonly finishedAtMs = new Map<ConnectionId, number | null>()
   readonly #samplers = new Map<ConnectionId, ClusterSampler>()
   readonly #running = new Map<ConnectionId, Promise<void>>()
@@ -55,7 +55,7 @@ export class Collector {
     this.options = options
     this.settings = new MetricsSettings(platform.dataDirectory, logger)
     const { signal } = this.#abort
-    setMaxListeners(0, signal) // each request to an endpoint listens
+    setMaxListeners(0, signal) // every endpoint request adds an abort listener
     this.alerts = new Alerts({
       ...options,
       settings: this.settings,
@@ -106,7 +106,7 @@ export class Collector {
     }
     const endpoints: Endpoint[] = []
     for (const { encryptedAuthorization: encrypted, ...endpoint } of this.settings.of(id).endpoints) {
-      // If the key has changed, the endpoint rejects the request, and the page asks to check the login.
+      // If decryption fails, send no credentials. The endpoint rejects the request, and the UI reports a login error.
       const authorization =
         encrypted === null ? null : await platform.secretCipher.decrypt(encrypted).catch(() => null)
       endpoints.push({ ...endpoint, authorization })

@@ -2,7 +2,7 @@
 import type { KafkaClient } from '#broker'
 import type { Metadata, UntimedEvent } from './admin-samples.ts'
 
-/** A check reads this number of brokers and topics. The next check continues with the others. */
+/** Maximum number of brokers and topics per check. The next check continues with the rest. */
 const RESOURCES_PER_CHECK = 200
 
 /** The config sources that clients can change: topic, broker, and default of all brokers. */
@@ -11,7 +11,10 @@ const DYNAMIC_SOURCE_IDS: Readonly<Record<string, readonly number[]>> = { topic:
 type Values = ReadonlyMap<string, string | null>
 
 export class ConfigWatcher {
-  /** By label. Null if access was denied: further requests would fill the audit log of the cluster. */
+  /**
+   * The last known configs, keyed by resource label. Null if access was denied: further requests would fill the audit
+   * log of the cluster.
+   */
   readonly #known = new Map<string, Values | null>()
   #position = 0
 

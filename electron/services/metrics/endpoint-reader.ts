@@ -3,13 +3,13 @@ import type { MetricsEndpoint } from '#contract/metrics'
 import type { Sample } from './sample.ts'
 
 export interface Endpoint extends MetricsEndpoint {
-  /** The value of the header `Authorization`, or null. */
+  /** The value of the `Authorization` header, or null. */
   readonly authorization: string | null
 }
 
 /** Reads one endpoint. All methods reject with AppError broker-error. */
 export interface EndpointReader {
-  /** Reads the unscaled attributes of the sources, whose keys are metric ids. A series can occur several times. */
+  /** Reads raw attribute values. The sources are keyed by metric id. A series can occur several times. */
   read(sources: ReadonlyMap<string, MBeanSource>): Promise<readonly Sample[]>
   names(): Promise<readonly string[]>
   /** Empty if the MBean does not exist. */

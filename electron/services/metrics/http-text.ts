@@ -14,7 +14,10 @@ export interface TextRequest {
   readonly signal: AbortSignal
 }
 
-/** Passes the response to `onText` in parts. @throws AppError broker-error. The message has only the host of the address. */
+/**
+ * Passes the response to `onText` in chunks.
+ * @throws AppError broker-error. The message includes only the host, not the full URL.
+ */
 export async function requestText(
   { url, authorization, json, maxBytes, signal }: TextRequest,
   onText: (text: string) => void,

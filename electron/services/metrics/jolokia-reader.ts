@@ -11,7 +11,7 @@ const MAX_RESPONSE_BYTES = 16 * MIB
 
 const Responses = z.array(z.object({ status: z.number(), value: z.unknown().optional() }))
 
-/** Strings, and numbers. Integers that are too long for a double are in the group. */
+/** Matches JSON strings and numbers. The capture group holds integers that a double would round. */
 const JSON_VALUES = /"[^"\\]*(?:\\.[^"\\]*)*"|(-?\d{16,})(?![\d.eE])|[-\d.eE+]+/g
 
 /** Reads MBeans from a Jolokia agent, with one bulk request for each call. */
@@ -47,7 +47,7 @@ export function jolokiaReader(endpoint: Endpoint, signal: AbortSignal): Endpoint
       const wanted = new Map<string, string[]>()
       for (const { mbean, attribute } of sources.values())
         wanted.set(mbean, [...(wanted.get(mbean) ?? []), attribute])
-      // A dot can belong to the name of an attribute or select a part, so such MBeans are read completely.
+      // A dot can be part of an attribute name or select a field of composite data, so read the whole MBean.
       const values = await send(
         [...wanted].map(([mbean, attribute]) => ({
           ...read,

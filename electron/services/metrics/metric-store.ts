@@ -24,13 +24,13 @@ const DAY_S = 86_400
 const FULL_DETAIL_S = 7 * DAY_S
 const RETENTION_S = 90 * DAY_S
 const SUMMARY_S = 600
-/** The page draws up to 300 points without reducing them again. */
+/** The UI draws up to 300 points without further down-sampling. */
 const MAX_POINTS = 290
 const MAX_LINES = 6
 const MAX_TABLE_ROWS = 50_000
 export const MAX_EVENTS = 200
 
-/** Limits of all connections together. Above them, the oldest rows are deleted, and new series are not stored. */
+/** Limits across all connections. Above them, the oldest rows are deleted, and new series are not stored. */
 const LIMITS = { details: 40_000_000, summaries: 10_000_000, series: 100_000 }
 
 export interface TimedSample extends Sample {
@@ -42,7 +42,7 @@ interface Range {
   readonly toMs: number
 }
 
-/** The points of a chart. Point `index` has the samples from `fromS + index * stepS` on. */
+/** The time buckets of a chart. Bucket `index` starts at `fromS + index * stepS`. */
 export interface Grid {
   readonly fromS: number
   readonly stepS: number
@@ -243,7 +243,7 @@ export class MetricStore {
     })
   }
 
-  /** A subquery with the rows from `fromS` until before `toS`. Summaries replace details that are deleted or not needed. */
+  /** Returns a subquery for the range [fromS, toS). It uses summaries where raw samples are deleted or not needed. */
   async #points({
     fromS,
     toS,
@@ -260,7 +260,7 @@ export class MetricStore {
     const detailsFromS = needsDetails ? Math.min(toS, Number(bounds?.['first_detail'] ?? toS)) : toS
     const samples = (table: string) =>
       `SELECT *, value AS low, value AS high FROM ${table} WHERE time >= ${fromS} AND time < ${toS}`
-    // Planning takes most of the time of a short query, so tables without rows in the range are omitted.
+    // Query planning takes most of the time of a short query, so tables without rows in the range are omitted.
     const parts = [samples('metric_samples')]
     if (fromS <= Number(bounds?.['last_summary'] ?? -1)) {
       if (detailsFromS < toS) parts.push(samples('metric_details'))
@@ -270,7 +270,7 @@ export class MetricStore {
     return `(${parts.join(' UNION ALL ')})`
   }
 
-  /** Returns the time from which the rows of a table are within its limit. */
+  /** Returns the cut-off time that keeps a table within its row limit. */
   async #startWithinLimit(table: 'details' | 'summaries'): Promise<number> {
     const [row] = await this.#database.scan(
       `SELECT max(period + 1)::DOUBLE AS start FROM (

@@ -1,4 +1,4 @@
-/** The metrics area: stored series, events, alerts, endpoints and the MBean browser. */
+/** The `metrics` service: stored series, events, alerts, endpoints and the MBean browser. */
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { combineValues } from '#contract/metric-catalog'
@@ -29,7 +29,7 @@ export function createMetricsService(collector: Collector, activity: AppServices
       const grid = gridOf(range)
       const sampler = collector.samplerOf(connectionId)
       const { current, sampledAtMs } = sampler
-      // Samples are not taken at the start of a step. With this offset, they line up with their events.
+      // Shift the points to the actual sampling times, so that they line up with the event markers.
       const startS = grid.fromS + Math.floor(((sampledAtMs ?? 0) % METRICS_INTERVAL_MS) / 1_000)
       const results: MetricLines[] = []
       for (const query of queries) {
@@ -124,7 +124,7 @@ function endpointMethods(
       const words = text.toLowerCase().split(/[\s,:]+/)
       const all = await (await readerFor(connectionId, node, signal)).names()
       const names = all.filter((name) => words.every((word) => name.toLowerCase().includes(word)))
-      // Above the limit, the long names of partitions are omitted first.
+      // Keep the shortest names, so that per-partition MBeans are dropped first.
       return {
         names: names.sort((a, b) => a.length - b.length).slice(0, MAX_MBEAN_NAMES),
         matchCount: names.length,

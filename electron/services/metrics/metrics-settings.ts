@@ -81,7 +81,7 @@ export class MetricsSettings {
     )
   }
 
-  /** @throws AppError invalid-input above a limit, or the error of the disk. */
+  /** @throws AppError invalid-input if a limit is exceeded; file system errors. */
   update(id: ConnectionId, change: Partial<ClusterSettings>): void {
     for (const [name, limit] of LIMITS) {
       if ((change[name]?.length ?? 0) > limit)

@@ -20,7 +20,10 @@ const MAX_SERIES = 200_000
 /** The MBean browser shows a series as `prometheus:type=NAME,label=value`. A label `type` becomes `_type`. */
 const DOMAIN = 'prometheus'
 
-/** Returns the series of a source. The label value `*` matches any value, and an empty value matches no label. */
+/**
+ * Returns the Prometheus selector for an MBean. The label value `*` matches any value; an empty value requires that the
+ * label is absent.
+ */
 export function selectorOf({ mbean, attribute }: MBeanSource): PrometheusSeries | null {
   const name = parseObjectName(mbean)
   if (name === null) return null
@@ -28,14 +31,14 @@ export function selectorOf({ mbean, attribute }: MBeanSource): PrometheusSeries 
   if (name.domain === DOMAIN)
     return { name: type, labels: { topic: '', ...labels, ...(_type === undefined ? {} : { type: _type }) } }
   const series = prometheusSeriesOf(name, attribute)
-  // The total of a broker has the same name as the series of its topics.
+  // The broker total and the per-topic series share a name. Only the total lacks the `topic` label.
   return series !== null && type === 'BrokerTopicMetrics'
     ? { ...series, labels: { topic: '', ...series.labels } }
     : series
 }
 
 export function prometheusReader(endpoint: Endpoint, signal: AbortSignal): EndpointReader {
-  /** Parses each part as it arrives, so that a large response does not block the thread. */
+  /** Parses each chunk as it arrives, so that a large response does not block the thread. */
   const scan = async (
     isWanted: (name: string) => boolean,
     visit: (series: PrometheusSeries, value: string) => void,

@@ -3,7 +3,7 @@ import type { AlertRule, MetricQuery } from '#contract/metrics'
 import { selectorOf } from './prometheus-reader.ts'
 import { definitionOf } from './sample.ts'
 
-/** Returns null if Prometheus has no such series. `each` keeps every series that Loupe stores. */
+/** Returns null if Prometheus has no such series. `by: 'each'` returns one series per node and item. */
 export function promqlOf({
   metric,
   by,
@@ -29,7 +29,7 @@ export function promqlOf({
   return `${combine}${grouping}(${isCounter ? `rate(${selector}[1m])` : selector})${scale === 1 ? '' : ` * ${scale}`}`
 }
 
-/** Returns a rule file. Strings are JSON, which is valid YAML. */
+/** Returns a Prometheus rule file. Strings use JSON quoting, which is valid YAML. */
 export function prometheusRules(rules: readonly AlertRule[]): string {
   const entries = rules
     .filter(({ isEnabled }) => isEnabled)

@@ -10,7 +10,7 @@ export interface Sample {
   readonly value: number
 }
 
-/** Maximum number of stored topics, groups or APIs in one sample of a metric and a node. */
+/** Maximum number of topics, groups or APIs that a sample stores per metric and node. */
 export const MAX_ITEMS = 100
 
 export function seriesKey({ metric, node, item }: Omit<Sample, 'value'>): string {

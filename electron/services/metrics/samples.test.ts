@@ -13,13 +13,13 @@ const after10s = (before: Sample[], after: Sample[]) =>
 const RULES = defaultRules(LOCAL_CONNECTION_ID)
 
 describe('samples of an endpoint', () => {
-  it('have the rate of a counter, and a gap at its start and restart', () => {
+  it('convert a counter to a rate, with a gap after its start and after a reset', () => {
     expect(after10s([sample('bytes_in', 100)], [sample('bytes_in', 600)])).toEqual([sample('bytes_in', 50)])
     expect(after10s([sample('bytes_in', 900)], [sample('bytes_in', 600)])).toEqual([])
     expect(after10s([], [sample('bytes_in', 600), sample('heap_used', Number.NaN)])).toEqual([])
   })
 
-  it('include the first error of a kind', () => {
+  it('include the first occurrence of an error code', () => {
     const none = sample('request_errors', 5, 'NONE')
     expect(after10s([none], [none, sample('request_errors', 10, 'X')])).toEqual([
       sample('request_errors', 1, 'X'),
@@ -63,7 +63,7 @@ describe('a rule with a duration of 20 seconds', () => {
     expect(run([1, 1, 1], { stepMs }).history).toEqual([])
   })
 
-  it('does not resolve while only other nodes respond', () => {
+  it('does not resolve while the affected node has no samples', () => {
     const checker = new AlertChecker([])
     const healthy = { ...sample('under_min_isr', 0), node: '2' }
     for (const nowMs of [0, 20_000]) checker.check(RULES, [healthy, sample('under_min_isr', 4)], nowMs)

@@ -9,18 +9,18 @@ import { definitionOf, type Sample, seriesKey } from './sample.ts'
 export interface Scrape {
   /** Monotonic, so that a change of the clock does not change rates. */
   readonly atMs: number
-  /** By `seriesKey`. */
+  /** Keyed by `seriesKey`. */
   readonly readings: ReadonlyMap<string, Sample>
 }
 
-/** Larger values are errors of the endpoint. Sums of them could overflow. */
+/** Larger values are treated as invalid, because their sums could overflow. */
 const MAX_VALUE = 1e30
 
 export function readerOf(endpoint: Endpoint, signal: AbortSignal): EndpointReader {
   return (endpoint.kind === 'jolokia' ? jolokiaReader : prometheusReader)(endpoint, signal)
 }
 
-/** Returns the sources of the built-in metrics, and of those `moreIds` that are attributes. */
+/** Returns the MBean sources of the built-in metrics and of the attribute ids in `moreIds`. */
 export function sourcesOf(moreIds: readonly string[]): ReadonlyMap<string, MBeanSource> {
   return new Map(
     [...Object.keys(METRICS), ...moreIds].flatMap((id) => {
@@ -30,7 +30,7 @@ export function sourcesOf(moreIds: readonly string[]): ReadonlyMap<string, MBean
   )
 }
 
-/** Adds the readings of each series, for example the requests of all versions of an API. */
+/** Sums the readings of each series, for example the requests of all versions of an API. */
 export function scrapeOf(samples: readonly Sample[], atMs: number): Scrape {
   const readings = new Map<string, Sample>()
   for (const sample of samples) {
@@ -41,7 +41,7 @@ export function scrapeOf(samples: readonly Sample[], atMs: number): Scrape {
   return { atMs, readings }
 }
 
-/** A counter has no sample in the first scrape, or after it has restarted. */
+/** A counter has no sample in the first scrape, or after a reset. */
 export function samplesOf(previous: Scrape | undefined, current: Scrape): Sample[] {
   const seconds = (current.atMs - (previous?.atMs ?? current.atMs)) / 1_000
   const known = new Set(
@@ -50,7 +50,7 @@ export function samplesOf(previous: Scrape | undefined, current: Scrape): Sample
   const rateOf = (series: Omit<Sample, 'value'>) => {
     if (seconds <= 0 || !known.has(seriesKey({ ...series, item: '' }))) return null
     const key = seriesKey(series)
-    // Kafka creates the MBean of a topic or an error with its first event.
+    // Kafka creates the MBean for a topic or error code only when it first counts something.
     const increase = (current.readings.get(key)?.value ?? 0) - (previous?.readings.get(key)?.value ?? 0)
     return increase < 0 ? null : increase / seconds
   }

@@ -76,8 +76,9 @@ export function checkPlan(
 }
 
 /**
- * An undo must not overwrite the progress of a consumer. A partition can already have its saved offset after a partly
- * successful undo. @throws AppError broker-error.
+ * An undo must not overwrite the progress of a consumer. Accepts partitions that an earlier, partial undo has already
+ * restored.
+ * @throws AppError broker-error.
  */
 export function assertNoNewCommits(
   { positions }: GroupPositions,
@@ -141,8 +142,8 @@ function limitToLog(offset: Int64, position: GroupPosition | undefined): Int64 {
 }
 
 /**
- * Writes the offsets, then reads them back: the result has the offsets that the cluster has. Never throws a KafkaError,
- * because a part of the changes may have been applied.
+ * Writes the offsets, then reads them back, so that the result shows what the cluster stored. Never throws a
+ * KafkaError, because some changes may have been applied.
  */
 export async function changeOffsets(client: KafkaClient, change: GroupChange): Promise<ChangedPartition[]> {
   const { changes } = change

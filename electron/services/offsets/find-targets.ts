@@ -157,7 +157,7 @@ async function targetsOfMatches(
   for (const position of positions) {
     const { error, startOffset, endOffset } = position
     if (error !== null) continue
-    // An empty partition has no match, but the group skips nothing at its end.
+    // An empty partition has no match. Use its end offset, which skips nothing.
     if (startOffset !== endOffset) pending.push(position)
     else if (endOffset !== null) targets.set(partitionKey(position), { type: 'offset', offset: endOffset })
   }

@@ -13,7 +13,7 @@ import { changeOffsets, membersError, type OffsetChange, type RejectedChange } f
 import type { GroupPositions } from './group-positions.ts'
 import type { SavedOffset, Snapshots } from './snapshots.ts'
 
-/** A change of offsets that the guard has allowed. */
+/** An offset change that has passed the connection's read-only and confirmation checks. */
 export interface PermittedChange {
   readonly connectionId: ConnectionId
   readonly groupId: string
@@ -28,7 +28,7 @@ export class GroupChanges {
   readonly #access: ClusterAccess
   readonly #clock: Clock
   readonly #snapshots: Snapshots
-  /** Groups whose offsets are changed at the moment. */
+  /** Groups with an offset change in progress. */
   readonly #changing = new Set<string>()
 
   constructor(

@@ -24,16 +24,17 @@ export interface GroupPositions {
   readonly isShareGroup: boolean
   /** Empty for a group that does not exist. */
   readonly members: GroupDescription['members']
-  /** By topic, then partition. */
+  /** Sorted by topic, then partition. */
   readonly positions: readonly GroupPosition[]
 }
 
-/** Kafka describes a group that does not exist with this error, or as dead. */
+/** Kafka reports an unknown group with this error, or with the state Dead. */
 const MISSING_GROUP = 'GROUP_ID_NOT_FOUND'
 
 /**
- * Returns the positions of a group in all partitions of these topics: the topics that it has committed or reads,
- * `topics`, and the topics of `others`. A group that does not exist has no members and no offsets. @throws KafkaError.
+ * Returns the group's position in every partition of its committed or assigned topics, of `topics`, and of the topics
+ * in `others`. An unknown group has no members and no offsets.
+ * @throws KafkaError.
  */
 export async function readPositions(
   client: KafkaClient,
@@ -84,7 +85,7 @@ export async function readPositions(
   return { isShareGroup: kind === 'share', members, positions }
 }
 
-/** All partitions of the topics. A deleted topic has only its known partitions. */
+/** All partitions of the topics. For a deleted topic, returns only the partitions that are already known. */
 async function partitionsOf(
   client: KafkaClient,
   topics: readonly string[],

@@ -61,7 +61,7 @@ type Lookup = Awaited<ReturnType<typeof createTimeLookup>>
 /** The offset at a time: `end` after the last record, and `unknown` if the leader did not respond in time. */
 type FoundOffset = number | 'end' | 'unknown'
 
-/** Replaces unknown offsets by the previous one, so that they do not look like many records at one time. */
+/** Replaces unknown offsets by the previous one, so that they do not appear as a traffic spike. */
 function withoutGaps(
   offsets: readonly FoundOffset[],
   { startOffset, endOffset }: { readonly startOffset: number; readonly endOffset: number },

@@ -1,4 +1,4 @@
-/** The offsets area: plans, changes and snapshots of the committed offsets of groups. */
+/** The `offsets` service: plans, changes and snapshots of the committed offsets of groups. */
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { int64FromJson } from '#broker/base/int64'
@@ -83,8 +83,8 @@ export function createOffsetsService(access: ClusterAccess, parts: OffsetsParts)
   }
 
   /**
-   * The topics of a plan with all partitions. After its members have left, a group without offsets no longer has topics.
-   * The plan includes partitions that are added until then.
+   * Resolves the topics of a plan that selects all partitions. Call it before the members leave: an empty group without
+   * offsets has no topics. Partitions that are added to these topics later are included.
    */
   const topicsOf = ({ connectionId, groupId, topics }: PlanInput, signal: AbortSignal) =>
     asAppErrors(`Reading ${groupId}`, async () => {
@@ -225,7 +225,7 @@ export function createOffsetsService(access: ClusterAccess, parts: OffsetsParts)
   }
 }
 
-/** The partitions whose offset changes. If none changes, returns all, so that the result has their offsets. */
+/** The partitions whose offset changes. If none changes, returns all, so that the result still lists their offsets. */
 function changesOf(partitions: readonly PlannedOffset[]): readonly OffsetChange[] {
   const planned = partitions.filter(({ newOffset }) => newOffset !== null)
   const changed = planned.filter(({ newOffset, committedOffset }) => newOffset !== committedOffset)

@@ -4,7 +4,7 @@ import { countEffect, type PlannedOffset } from '#contract/offsets'
 import { rowError } from '../cluster-access.ts'
 import type { GroupPosition } from './group-positions.ts'
 
-/** The position that a strategy selects, before it is limited to the log. */
+/** The position that a strategy selects, before it is clamped to the log's offset range. */
 export type Target =
   | { readonly type: 'offset'; readonly offset: Int64 }
   /**

@@ -1,4 +1,4 @@
-/** The command of Kafka's tools that makes the same change as a plan. */
+/** The Kafka CLI command that makes the same change as a plan. */
 import type { PlannedOffset, ResetStrategy } from '#contract/offsets'
 import { type ClusterAddress, kafkaCommand } from '../cluster-access.ts'
 
@@ -14,7 +14,7 @@ export interface ResetCommand {
   readonly file: string | null
 }
 
-/** The tool for a group. */
+/** Returns the Kafka command-line tool for the group type. */
 export function groupTool({ isShareGroup }: { readonly isShareGroup: boolean }): string {
   return isShareGroup ? 'kafka-share-groups.sh' : 'kafka-consumer-groups.sh'
 }

@@ -1,5 +1,5 @@
 /**
- * Saved offsets of groups, in the embedded database. The snapshots of this run are also kept in memory, so that a
+ * Saved offsets of groups, in the embedded database. The snapshots of this session are also kept in memory, so that a
  * change can be undone when the database is not available.
  */
 import { randomUUID } from 'node:crypto'
@@ -73,7 +73,7 @@ export class Snapshots {
     return summaryOf(entry)
   }
 
-  /** Newest first. Without the database, only the snapshots of this run. */
+  /** Newest first. Without the database, only the snapshots of this session. */
   async list({ connectionId, groupId }: GroupAddress): Promise<OffsetSnapshot[]> {
     const recent = this.#recent.filter((one) => one.connectionId === connectionId && one.groupId === groupId)
     const stored = await this.#database

@@ -1,4 +1,4 @@
-/** Changes of offsets that wait until their group is empty. There is at most one for each group; each is a job. */
+/** Offset resets that wait until their group is empty. There is at most one for each group; each is a job. */
 import { type Clock, delay } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
@@ -96,7 +96,7 @@ export class WaitingResets {
         if (memberCount === 0) {
           const result = await applyUnlessJoined(reset, signal)
           if (result !== null) {
-            // The user may have stopped the job too late: the offsets have changed.
+            // Report the result even if the user has just cancelled, because the offsets have already changed.
             this.#set(key, { state: 'applied', memberCount, result, error: null })
             return summaryOf(result)
           }

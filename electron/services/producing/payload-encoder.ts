@@ -1,4 +1,4 @@
-/** Converts the payloads of the page to bytes. */
+/** Encodes the payloads from the UI as bytes. */
 
 import { parseJsonNode, pathTo } from '#broker/serde/json-node'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
@@ -11,7 +11,7 @@ import { AppError } from '#contract/errors'
 import type { EncodingSchema, PayloadInput } from '#contract/producing'
 import type { SchemaDecoders } from '../schema-decoders.ts'
 
-/** Returns the bytes to produce. Null is a tombstone. @throws AppError invalid-input with the place in the text. */
+/** Returns the bytes to produce. Null is a tombstone.  @throws AppError invalid-input with the position in the text. */
 export type PayloadEncoder = (input: PayloadInput) => Buffer | null
 
 /**
@@ -63,7 +63,7 @@ export async function openCodec(
   }
 }
 
-/** Returns the payload, or the problem with its place in the text. */
+/** Returns the payload, or the problem with its position in the text. */
 export function tryEncode(
   codec: SchemaCodec,
   text: string,
@@ -89,7 +89,7 @@ function encodeText(codec: SchemaCodec, text: string): Buffer {
   )
 }
 
-/** Returns for example `items[2].price`. Returns an empty text if the text is not JSON. */
+/** Returns text such as `items[2].price`. Returns an empty string if the text is not JSON. */
 function placeOf(text: string, range: { readonly start: number; readonly end: number }): string {
   try {
     return pathTo(parseJsonNode(text), range).replace(/^\./, '')

@@ -1,6 +1,6 @@
 /**
  * Produces many records at a steady rate. The rate and the total can change during the run, and it can be paused. If
- * the cluster is slow, the rate is lower. The run does not send the missing records later.
+ * the cluster is slow, the rate is lower. The run does not speed up later to compensate.
  */
 import type { Producer } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'
@@ -9,13 +9,13 @@ import type { RunInput, RunSample, RunStatus } from '#contract/producing'
 import { LatencyHistogram } from './latency-histogram.ts'
 import type { RunRecords } from './run-records.ts'
 
-/** Time between two groups of records. */
+/** Time between two bursts of records. */
 const TICK_MS = 10
 
 /** Maximum number of records without acknowledgement. */
 const MAX_IN_FLIGHT = 20_000
 
-/** A run fails after this number of failures in a row. */
+/** A run fails after this many failures in a row. */
 const MAX_FAILURES = 100
 
 const SAMPLE_INTERVAL_MS = 1_000

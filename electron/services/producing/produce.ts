@@ -1,6 +1,6 @@
 /**
- * Produces one record for the page. The user waits for the result, so the call fails within seconds. The error
- * message contains the partition and states whether the record may have been written.
+ * Produces one record for the UI. The user waits for the result, so the call fails within seconds. The error message
+ * contains the partition and states whether the record may have been written.
  */
 import { type KafkaClient, KafkaError, type Producer, partitionOfKey, type TopicMetadata } from '#broker'
 import { type Clock, delay } from '#broker/base/clock'

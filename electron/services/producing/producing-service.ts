@@ -1,4 +1,4 @@
-/** Area `producing`: produces one record, or many records from a template (a run). */
+/** The `producing` service: produces one record, or many records from a template (a run). */
 import { type KafkaClient, type Producer, partitionOfKey } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { SCHEMA_ID_BYTES } from '#broker/serde/schema-frame'

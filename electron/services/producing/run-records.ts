@@ -34,7 +34,7 @@ export function runRecords(
   }
 }
 
-/** `part` is the number of the template in its record. If it is null, the text is sent unchanged. */
+/** `part` identifies the key, value or header (see `templateTags`). Null sends the text unchanged. */
 function createPayloadSource(
   input: PayloadInput,
   { part, encode }: { readonly part: number | null; readonly encode: PayloadEncoder },

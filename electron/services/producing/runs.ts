@@ -1,4 +1,4 @@
-/** The runs of all topics. Each topic has at most one active run. Runs continue when the page is closed. */
+/** The bulk produce runs of all topics. Each topic has at most one active run. Runs continue when the window closes. */
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
@@ -16,13 +16,13 @@ import { runRecords } from './run-records.ts'
 /** Maximum number of topics whose last run is stored. The oldest ended run is removed first. */
 const MAX_RUNS = 50
 
-/** Pages receive the state of a run at this interval. */
+/** The UI receives the state of a run at this interval. */
 const WATCH_INTERVAL_MS = 500
 
 /** Time limit for the acknowledgement of a record. */
 const DELIVERY_TIMEOUT_MS = 30_000
 
-/** Starts a job that the page shows and can cancel. */
+/** Starts a job that the UI shows and can cancel. */
 export type StartJob = JobRunner['start']
 
 interface StartedRun {

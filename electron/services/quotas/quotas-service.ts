@@ -1,4 +1,4 @@
-/** Area `quotas`: lists client quotas. */
+/** The `quotas` service: lists client quotas. */
 import type { AppServices } from '#contract'
 import { asAppErrors, type ClusterAccess } from '../cluster-access.ts'
 import { readQuotas } from '../read-quotas.ts'

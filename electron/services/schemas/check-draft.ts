@@ -34,7 +34,7 @@ export function checkLevels(
   })
 }
 
-/** As the built-in registry compares schemas. */
+/** Uses the same rules as the built-in registry. */
 function compareSchemas(previous: ResolvedSchema, next: ResolvedSchema): readonly Incompatibility[] {
   if (previous.type !== next.type) {
     const message = `The type was changed from ${previous.type} to ${next.type}.`
@@ -43,7 +43,7 @@ function compareSchemas(previous: ResolvedSchema, next: ResolvedSchema): readonl
   return schemaFormats[next.type].findIncompatibilities(previous.parsed, next.parsed)
 }
 
-/** Several levels compare the same schemas. */
+/** Caches comparisons, because several levels compare the same pair of schemas. */
 function rememberResults(compare: typeof compareSchemas): typeof compareSchemas {
   const results = new Map<ResolvedSchema, Map<ResolvedSchema, readonly Incompatibility[]>>()
   return (previous, next) => {
@@ -54,7 +54,7 @@ function rememberResults(compare: typeof compareSchemas): typeof compareSchemas 
   }
 }
 
-/** Adds the place in the draft and a correction to a problem. Several levels have the same problems. */
+/** Adds the position in the draft and a suggested fix to a problem. Cached, because levels share problems. */
 function createProblemDescriber(
   draft: ResolvedSchema,
   versions: readonly CheckedVersion[],

@@ -16,7 +16,7 @@ it.each([
   ['scale', decimal(10, 2), decimal(10, 4), ['misread']],
   ['precision', decimal(10, 2), decimal(12, 2), []],
   ['time unit', timestamp('millis'), timestamp('micros'), ['misread']],
-])('reports the effect of another %s', async (_name, schema, draft, effects) => {
+])('reports the effect of a changed %s', async (_name, schema, draft, effects) => {
   const codec = openSchemaCodec(schema)
   const counter = new ImpactCounter(draft, { load: async () => ({ schema, codec }) })
   await counter.add({ schemaKey: 1, bytes: codec.encode('{"field":12}') })

@@ -1,4 +1,4 @@
-/** Reads existing records with a draft: fields that the draft loses, adds or cannot fill. */
+/** Decodes existing records with a draft schema, and reports the fields that it drops, adds or cannot fill. */
 import { parseExactJson } from '#broker/serde/exact-json'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { PayloadError } from '#broker/serde/payload-error'
@@ -20,13 +20,13 @@ type FieldEffect = DraftImpact['fields'][number]
 /** How the draft reads the records of one schema. */
 interface Comparison {
   readonly decode: (bytes: Buffer) => string
-  /** Reads a payload as a consumer with the draft does. @throws PayloadError. */
+  /** Decodes a payload with the draft as the reader schema.  @throws PayloadError. */
   readonly readWithDraft: (bytes: Buffer) => unknown
-  /** Fields that only the schema of the records has. */
+  /** Fields that exist only in the writer schema. */
   readonly lost: readonly string[]
   /** Fields that only the draft has. */
   readonly added: readonly ListedField[]
-  /** Avro fields with another scale or time unit. Compatibility rules ignore this, but the values change. */
+  /** Avro fields with a different scale or time unit. Compatibility rules ignore this, but the values change. */
   readonly misread?: readonly FieldChange[]
 }
 
@@ -34,7 +34,7 @@ export class ImpactCounter {
   readonly #draft: SchemaText
   readonly #draftFields: readonly ListedField[]
   readonly #decoders: Pick<SchemaDecoders, 'load'>
-  /** By the id of the schema of the records. A text is the reason why its records cannot be read. */
+  /** Keyed by writer schema id. A string value explains why these records cannot be read. */
   readonly #comparisons = new Map<SchemaKey | null, Comparison | string>()
   readonly #fields = new Map<string, FieldEffect>()
   #readRecords = 0
@@ -150,13 +150,13 @@ function changesUnit({ change, before, after }: FieldChange): boolean {
   return change === 'type' && from !== undefined && to !== undefined && from !== to
 }
 
-/** JSON payloads do not need their schema. The draft checks them. */
+/** JSON payloads need no writer schema. They are validated against the draft. */
 function compareJson(draft: SchemaCodec, fields: Pick<Comparison, 'lost' | 'added'>): Comparison {
   const decode = (bytes: Buffer) => draft.decode(bytes)
   return { decode, readWithDraft: (bytes) => draft.encode(decode(bytes)), ...fields }
 }
 
-/** Removes the fields inside other fields of the list. */
+/** Removes fields that are nested in another listed field. */
 function withoutInner(paths: readonly string[]): readonly string[] {
   const all = new Set(paths)
   return paths.filter((path) => {

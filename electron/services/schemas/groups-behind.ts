@@ -20,7 +20,7 @@ export interface GroupsBehindOptions {
   readonly client: KafkaClient
   readonly runtime: { readonly clock: Clock; readonly random: Random }
   readonly topics: readonly string[]
-  /** The part of the records that has the schema. */
+  /** Whether the key or the value uses the schema. */
   readonly part: 'key' | 'value'
   readonly versionsById: ReadonlyMap<number, number>
   readonly signal: AbortSignal
@@ -85,7 +85,7 @@ async function readLags(
   })
 }
 
-/** The version is null for a record without a schema of the subject, and for an offset without a record. */
+/** The version is null if the record does not use this subject, or if there is no record at the offset. */
 async function readSample(
   place: Omit<Sample, 'version'>,
   { client, runtime, part, versionsById, signal }: GroupsBehindOptions,

@@ -1,4 +1,4 @@
-/** Finds the places of the parts of a JSON text, and the place of a syntax error. */
+/** Parses JSON and records the position of each value or of the syntax error. */
 import type { TextPosition } from '#contract/schemas'
 
 /** Maximum number of nested objects and arrays. */
@@ -6,7 +6,7 @@ const MAX_DEPTH = 500
 
 /** A value in a JSON text. */
 export interface JsonNode {
-  /** Offsets of the first character, and after the last character. */
+  /** The character range [start, end). */
   readonly start: number
   readonly end: number
   /** The members by name, or the items by index. Null for other values. */

@@ -1,4 +1,4 @@
-/** Finds the places of problems in the text of a draft. */
+/** Finds the positions of problems in the text of a draft. */
 
 import type { VersionProblem } from '#broker/registry/check-compatibility'
 import { InvalidSchemaError } from '#broker/serde/schema-source'
@@ -13,7 +13,7 @@ import {
 } from './json-text.ts'
 import { findProtobufPlace } from './protobuf-places.ts'
 
-/** A text with the places of its parts. */
+/** JSON text and its syntax tree. */
 export interface PlacedText {
   readonly text: string
   readonly root: JsonNode
@@ -29,10 +29,7 @@ export function placeParts(text: string): PlacedText | null {
   }
 }
 
-/**
- * Returns the part at a JSON pointer. Stops at a name of a type, because the type is defined elsewhere. Null when the
- * text does not have the part.
- */
+/** Returns the node at a JSON pointer, or null. Stops at a reference to a named type, which is defined elsewhere. */
 export function partAt({ text, root }: PlacedText, steps: readonly string[]): JsonNode | null {
   let node = root
   for (const step of steps) {
@@ -45,8 +42,8 @@ export function partAt({ text, root }: PlacedText, steps: readonly string[]): Js
 }
 
 /**
- * Converts a path of one Avro schema to a path of another one: fields have the same name, but not the same index. Null
- * when the other schema does not have the field.
+ * Translates a path from one Avro schema to another. Matches fields by name, because their indexes can differ. Returns
+ * null if the other schema lacks the field.
  */
 export function translateAvroPath(path: string, from: PlacedText, to: PlacedText): readonly string[] | null {
   const translated: string[] = []
@@ -70,10 +67,10 @@ export function translateAvroPath(path: string, from: PlacedText, to: PlacedText
   return translated
 }
 
-/** The path of a problem in the schema that reads the data. */
+/** The path of a problem in the reader schema. */
 export function problemSteps({ type, path }: Pick<VersionProblem, 'type' | 'path'>): readonly string[] {
   const steps = pointerSteps(path)
-  // The last step is the index in the union of the written data, which the reader's schema may not have.
+  // The last step is an index into the writer's union, so it may not exist in the reader schema.
   return type === 'MISSING_UNION_BRANCH' && /^\d+$/.test(steps.at(-1) ?? '') ? steps.slice(0, -1) : steps
 }
 
@@ -85,14 +82,14 @@ export interface ProblemTexts {
   readonly registeredParts: PlacedText | null
 }
 
-/** Returns the place of a problem in the draft, or null when the draft does not have the part. */
+/** Returns the position of a problem in the draft, or null if the draft lacks the element. */
 export function locateProblem(problem: VersionProblem, texts: ProblemTexts): TextPosition | null {
   const { schemaType, draft, draftParts, registeredParts } = texts
   if (schemaType === 'PROTOBUF') {
     const offset = findProtobufPlace(draft, problem.path)
     return offset === null ? null : positionAt(draft, offset)
   }
-  if (draftParts === null || problem.path.includes('#')) return null // the part of a referenced schema
+  if (draftParts === null || problem.path.includes('#')) return null // `#`: inside a referenced schema
   const isTranslated = schemaType === 'AVRO' && problem.direction === 'forward' && registeredParts !== null
   const path = `/${problemSteps(problem).map(escapeStep).join('/')}`
   const steps = isTranslated ? translateAvroPath(path, registeredParts, draftParts) : pointerSteps(path)
@@ -105,7 +102,7 @@ function escapeStep(step: string): string {
   return step.replaceAll('~', '~0').replaceAll('/', '~1')
 }
 
-/** Returns the message and the place of the error in an invalid draft. */
+/** Returns the message and the position of the error in an invalid draft. */
 export function describeInvalid(
   error: Error,
   { type, text }: { readonly type: SchemaType; readonly text: string },

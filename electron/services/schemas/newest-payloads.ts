@@ -13,7 +13,7 @@ const FETCH_WAIT_MS = 100
 /** A partition that cannot be read for this time is left out. */
 const MAX_FAILING_MS = 5_000
 
-/** Maximum size of the payloads in one part. A single payload can be larger. */
+/** Maximum size of the payloads in one chunk. A single payload can be larger. */
 const MAX_PART_BYTES = 8 * MIB
 
 /** The key or value of a record. */
@@ -29,12 +29,15 @@ export interface NewestPayloadsOptions {
   readonly runtime: { readonly clock: Clock; readonly random: Random }
   readonly topic: string
   readonly part: 'key' | 'value'
-  /** Maximum number of records. All partitions have the same share. */
+  /** Maximum number of records, divided evenly among the partitions. */
   readonly recordCount: number
   readonly signal: AbortSignal
 }
 
-/** Returns the payloads in parts, as they arrive. Records without a key or value are left out. @throws AppError not-found. */
+/**
+ * Yields the payloads in chunks, as they arrive. Records without a key or value are left out.
+ * @throws AppError not-found.
+ */
 export async function* readNewestPayloads(
   options: NewestPayloadsOptions,
 ): AsyncGenerator<readonly RecordPayload[]> {

@@ -2,13 +2,13 @@
 import { type ProtoToken, protoTokens } from '#broker/serde/protobuf/proto-tokens'
 
 /**
- * Returns the offset of a message or field. `path` has the names of the messages, and the number of the field or the name
- * of the oneof at the end, for example `#/Order/Address/3`. Null when the text does not have it.
+ * Returns the character offset of a declaration, or null. `path` lists nested message names, then a field number or
+ * oneof name: `#/Order/Address/3`.
  */
 export function findProtobufPlace(text: string, path: string): number | null {
   const [last = '', ...outer] = path.split('/').slice(1).reverse()
   const messages = outer.reverse()
-  /** The names of the open blocks. Null for blocks that do not contain a message of the path, such as a oneof. */
+  /** The names of the enclosing blocks. Null for blocks other than `message`, such as `oneof`. */
   const open: (string | null)[] = []
   let statement: ProtoToken[] = []
   for (const { text: token, offset } of protoTokens(text)) {

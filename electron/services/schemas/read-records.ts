@@ -1,4 +1,4 @@
-/** Reads the newest records of topics, for the impact of a draft and for the first draft of a schema. */
+/** Reads the newest records of topics, to test a draft schema or to infer a new one. */
 import { type KafkaClient, systemRuntime } from '#broker'
 import { type JsonValue, parseExactJson } from '#broker/serde/exact-json'
 import { PayloadError } from '#broker/serde/payload-error'
@@ -13,7 +13,7 @@ import { readNewestPayloads } from './newest-payloads.ts'
 /** Time between two results. */
 const RESULT_INTERVAL_MS = 200
 
-/** Number of records for the first draft of a schema. */
+/** Number of records from which a schema is inferred. */
 const SAMPLE_RECORDS = 200
 
 export interface ImpactRead {
@@ -24,7 +24,7 @@ export interface ImpactRead {
   readonly signal: AbortSignal
 }
 
-/** Returns the result so far several times per second, and at the end. */
+/** Yields a partial result several times per second, then the final result. */
 export async function* readImpact(
   counter: ImpactCounter,
   { client, subject, topics, recordCount, signal }: ImpactRead,

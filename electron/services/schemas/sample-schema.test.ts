@@ -20,7 +20,7 @@ const fieldsOf = (type: 'AVRO' | 'JSON' | 'PROTOBUF') =>
   Object.fromEntries(listFields(draftOf(type)).map((field) => [field.path, field.type]))
 
 describe('a schema from the values of a topic', () => {
-  it('has the types and the optional fields of the values', () => {
+  it('infers types and optional fields from the values', () => {
     expect(fieldsOf('AVRO')).toMatchObject({
       id: 'long',
       total: 'double',

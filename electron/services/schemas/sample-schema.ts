@@ -1,14 +1,14 @@
-/** Makes the first draft of a schema from JSON values. */
+/** Infers a draft schema from JSON values. */
 import type { JsonValue } from '#broker/serde/exact-json'
 import type { SchemaType } from '#contract/schemas'
 import { jsonText } from './fields/exact-text.ts'
 
-/** An object with more different keys is a map. */
+/** An object with more distinct keys than this is treated as a map. */
 const MAX_FIELDS = 100
 
 type Scalar = 'null' | 'boolean' | 'integer' | 'number' | 'string'
 
-/** All values that were found at one place of the records. */
+/** The kinds of values found at one field path. */
 interface Shape {
   readonly scalars: ReadonlySet<Scalar>
   /** Null if no value was a list. */
@@ -69,7 +69,7 @@ function fieldsOf(objects: readonly JsonObject[]): ReadonlyMap<string, SampledFi
 function scalarOf(value: JsonValue): readonly Scalar[] {
   if (value === null) return ['null']
   if (typeof value === 'boolean') return ['boolean']
-  // An integer that JavaScript would round is a marked string, which `jsonText` writes as a number.
+  // The parser represents unsafe integers as marked strings. `jsonText` converts them back to digits.
   if (typeof value === 'string') return [jsonText(value).startsWith('"') ? 'string' : 'integer']
   if (typeof value === 'number') return [Number.isInteger(value) ? 'integer' : 'number']
   return []
@@ -166,7 +166,7 @@ function jsonObject(fields: ReadonlyMap<string, SampledField>): object {
   }
 }
 
-/** Each number that is an integer is also a double. */
+/** If a field contains both integers and doubles, only the double type is needed. */
 function withoutNarrowNumbers(scalars: ReadonlySet<Scalar>): readonly Scalar[] {
   return [...scalars].filter((scalar) => scalar !== 'integer' || !scalars.has('number'))
 }

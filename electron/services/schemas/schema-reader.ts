@@ -1,4 +1,4 @@
-/** Implements the area `schemas` in the thread `schema-reader`. */
+/** Implements the `schemas` service in the `schema-reader` thread. */
 import { type KafkaClient, systemRuntime } from '#broker'
 import { assert } from '#broker/base/assert'
 import type { ImplementsArea } from '#contract/define'

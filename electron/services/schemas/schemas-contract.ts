@@ -1,6 +1,6 @@
 /**
- * The methods of the thread `schema-reader`. They are the methods of the area `schemas`, with the addresses of the
- * cluster. The app and the thread have the same version, so the inputs and outputs are not validated.
+ * The methods of the `schema-reader` thread. They match the `schemas` service, but also receive the cluster's
+ * addresses. The app and the thread have the same version, so the inputs and outputs are not validated.
  */
 import { z } from 'zod'
 import type { AppServices } from '#contract'

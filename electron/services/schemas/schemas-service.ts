@@ -1,6 +1,6 @@
 /**
- * Area `schemas`. A worker thread does the work: large schemas take seconds to compare and would otherwise block the
- * app.
+ * The `schemas` service. A worker thread does the work: large schemas take seconds to compare and would otherwise block
+ * the app.
  */
 
 import type { AppServices } from '#contract'

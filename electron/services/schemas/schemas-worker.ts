@@ -1,4 +1,4 @@
-/** The thread `schema-reader`. */
+/** The `schema-reader` thread. */
 import { silentLogger } from '#broker/base/logger'
 import { runWorker } from '#broker/cluster/run-worker'
 import { messagePortTransport } from '../../host/message-port-transport.ts'

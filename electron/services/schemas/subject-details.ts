@@ -117,7 +117,7 @@ export async function topicsBySubject(
   signal: AbortSignal,
 ): Promise<(subject: string) => readonly string[]> {
   const names = [...new Set(subjects.flatMap((subject) => topicOf(subject) ?? []))]
-  // Without a response of the cluster, the subjects are listed without their topics.
+  // If the cluster does not respond, the subjects are listed without their topics.
   const topics =
     names.length === 0
       ? null

@@ -1,6 +1,6 @@
 /**
- * Suggests a correction of an Avro draft for a compatibility problem. A correction is offered only when the corrected
- * draft is valid and does not have the problem.
+ * Suggests a fix for a compatibility problem in an Avro draft. A fix is offered only if the result is valid and solves
+ * the problem.
  */
 
 import type { VersionProblem } from '#broker/registry/check-compatibility'
@@ -84,7 +84,7 @@ function simpleDefault(type: unknown): { readonly value: unknown } | null {
   if (typeof type === 'object' && type !== null) {
     const { type: inner, logicalType, symbols } = type as Readonly<Record<string, unknown>> // a JSON object
     if (inner === 'enum') return Array.isArray(symbols) ? { value: symbols[0] } : null
-    // The bytes of a decimal are its digits: zero has one byte.
+    // A decimal is encoded as an unscaled integer, so zero needs one byte.
     if (logicalType === 'decimal') return inner === 'bytes' ? { value: '\u0000' } : null
     return logicalType === 'uuid' ? null : simpleDefault(inner)
   }

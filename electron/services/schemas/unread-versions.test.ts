@@ -13,7 +13,7 @@ const readAll = (ranges: readonly UnreadRange[]) =>
   planSamples(ranges).map((sample) => ({ ...sample, version: sample.offset < 1_000 ? 1 : 2 }))
 
 describe('the versions of unread records', () => {
-  it('are estimated for each group from common samples', () => {
+  it('are estimated for each group from shared samples', () => {
     const [slow, fast] = [range(0, 0, 4_000), range(0, 3_000, 4_000)]
     const samples = readAll([slow, fast])
     expect(samples.length).toBeLessThanOrEqual(100)
@@ -26,7 +26,7 @@ describe('the versions of unread records', () => {
     ])
   })
 
-  it('are exact when all unread records are samples', () => {
+  it('are exact when all unread records are sampled', () => {
     const ranges = [range(0, 998, 1_004), range(1, 5, 6)]
     expect(planSamples(ranges)).toHaveLength(7)
     expect(estimateVersions({ ranges, lagRecords: 7 }, readAll(ranges))).toEqual([
@@ -35,14 +35,14 @@ describe('the versions of unread records', () => {
     ])
   })
 
-  it('include partitions without samples in proportion', () => {
+  it('are extrapolated to partitions without samples', () => {
     const ranges = Array.from({ length: 500 }, (_, partition) => range(partition, 2_000, 2_010))
     const samples = readAll(ranges)
     expect(new Set(samples.map(({ partition }) => partition)).size).toBeLessThan(500)
     expect(estimateVersions({ ranges, lagRecords: 5_000 }, samples)).toEqual([{ version: 2, records: 5_000 }])
   })
 
-  it('are empty without a record that has a version of the subject', () => {
+  it('are empty if no record uses the subject', () => {
     const ranges = [range(0, 0, 10)]
     const samples = planSamples(ranges).map((sample) => ({ ...sample, version: null }))
     expect(estimateVersions({ ranges, lagRecords: 10 }, samples)).toEqual([])

@@ -15,13 +15,13 @@ export interface Sample {
   readonly topic: string
   readonly partition: number
   readonly offset: number
-  /** Null if the record has no version of the subject. */
+  /** Null if the record does not use a schema of this subject. */
   readonly version: number | null
 }
 
 /**
- * Returns the offsets to read. They have equal distances in each partition, because versions usually change in order. Groups share
- * the samples. With too many partitions, those with the most unread records have samples.
+ * Returns the offsets to sample. They are evenly spaced in each partition, because versions usually change in order.
+ * Groups share the samples. If there are too many partitions, samples those with the highest lag.
  */
 export function planSamples(ranges: readonly UnreadRange[]): readonly Omit<Sample, 'version'>[] {
   const byPartition = new Map<string, UnreadRange>()
@@ -49,8 +49,8 @@ export function planSamples(ranges: readonly UnreadRange[]): readonly Omit<Sampl
 }
 
 /**
- * A sample stands for the records up to the next sample. Returns the newest version first. The numbers add up to the lag if all
- * samples have a version.
+ * A sample represents the records up to the next sample. Returns the newest version first. The numbers add up to the
+ * lag if all samples have a version.
  */
 export function estimateVersions(
   { ranges, lagRecords }: { readonly ranges: readonly UnreadRange[]; readonly lagRecords: number },

@@ -1,4 +1,4 @@
-/** Area `settings`: reads and writes the settings, and notifies every window. */
+/** The `settings` service: reads and writes the settings, and notifies every window. */
 import type { AppServices } from '#contract'
 import type { SettingsStore } from '../../store/settings-store.ts'
 import { Masker } from '../masker.ts'

@@ -1,4 +1,7 @@
-/** Adds the fields of a registered schema to a shape. The decoded JSON alone does not show decimals, maps and int64. */
+/**
+ * Adds the fields of a registered schema to the inferred types (`Shape`). The decoded JSON alone does not show
+ * decimals, maps and int64.
+ */
 import protobuf from 'protobufjs'
 import { z } from 'zod'
 import { parseAvroSchema } from '#broker/serde/avro/avro-codec'
@@ -10,7 +13,10 @@ import type { ProtoSchema } from '#contract/proto-schema'
 import type { SchemaDecoders } from '../schema-decoders.ts'
 import { fieldOf, itemsOf, Kind, MAX_TYPED_DEPTH, type Shape } from './shape.ts'
 
-/** `message` is the full name of a Protobuf message, or null for the first. The types of JSON Schema come from the values. */
+/**
+ * `message` is the full name of a Protobuf message, or null for the first. For JSON Schema, types are inferred from the
+ * values.
+ */
 export function declareSchema(shape: Shape, schema: SchemaText, message: string | null): void {
   if (schema.type === 'AVRO') {
     const type = parseAvroSchema(schema)
@@ -111,7 +117,7 @@ function declareAvro(shape: Shape | null, type: AvroType, parents: readonly Avro
 
 function declareMessage(shape: Shape, type: protobuf.Type, parents: readonly protobuf.Type[]): void {
   if (type.fullName.startsWith('.google.protobuf.')) {
-    // These messages have their own JSON form.
+    // These well-known Protobuf types have a special JSON mapping.
     if (type.name === 'Timestamp') shape.kinds |= Kind.timestamp
     if (type.name.endsWith('Int64Value')) declareScalar(shape, 'int64')
     return

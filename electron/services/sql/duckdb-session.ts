@@ -64,7 +64,7 @@ export class DuckDbSession {
     }
   }
 
-  /** Returns the rows of a statement as texts. */
+  /** Returns the rows of a statement as strings. */
   texts(sql: string, signal: AbortSignal): Promise<string[][]> {
     return this.use(signal, async (connection) =>
       (await connection.runAndReadAll(sql)).getRows().map((row) => row.map(String)),

@@ -1,6 +1,6 @@
 import type { SqlSpan } from '#contract/sql-text'
 
-/** A statement after replacements. Errors must point to the text that the user wrote. */
+/** A rewritten statement. It maps positions back, so that errors point to the text that the user wrote. */
 export interface EditedText {
   readonly text: string
   readonly originalOffset: (offset: number) => number

@@ -1,4 +1,4 @@
-/** The methods of the thread `sql-engine`. The app and the thread have the same version, so nothing is validated. */
+/** The methods of the `sql-engine` thread. The app and the thread have the same version, so nothing is validated. */
 import { z } from 'zod'
 import { query, stream } from '#contract/define'
 import type { PayloadFormats } from '#contract/messages'
@@ -18,14 +18,14 @@ import type { ClusterAddress } from '../cluster-access.ts'
 import type { Demand, ParsedStatement } from './parse-statement.ts'
 
 export interface SqlLimits {
-  /** Memory of DuckDB. A query that needs more spills to disk. */
+  /** DuckDB's memory limit. A query that needs more spills to disk. */
   readonly memoryBytes: number
   /** Applies separately to the records of a topic, to spilled data, and to the result. */
   readonly diskBytes: number
   /** Size of all snapshots. With 0, no snapshots are created. */
   readonly snapshotBytes: number
   readonly resultRows: number
-  /** Time for the statement, after its topics are read. */
+  /** Time limit for the statement. It starts after the topics are read. */
   readonly timeoutMs: number
 }
 
@@ -38,7 +38,7 @@ export interface EngineSettings {
 }
 
 export interface TopicSource {
-  /** Identifies the snapshot. A topic that was created again has another key. */
+  /** Identifies the snapshot. A recreated topic gets a different key. */
   readonly key: string
   readonly address: ClusterAddress
   readonly topic: string
@@ -48,7 +48,7 @@ export interface TopicSource {
   readonly sizeBytes: number | null
 }
 
-/** A table `kafka.*`. */
+/** A `kafka.*` table. */
 export interface RowSource {
   readonly columns: Readonly<Record<string, string>>
   readonly rows: readonly (readonly unknown[])[]
@@ -59,7 +59,7 @@ export interface RunCall extends EngineSettings {
   readonly statement: SqlStatement
   readonly scope: SqlScope
   readonly resultFile: string
-  /** By the name of their view. */
+  /** Keyed by view name. */
   readonly sources: Readonly<Record<string, TopicSource | RowSource>>
   /** Replace tables with views, and relative paths with absolute paths. */
   readonly edits: readonly SqlSpan[]
@@ -68,7 +68,7 @@ export interface RunCall extends EngineSettings {
 export interface StoredResult {
   readonly resultFile: string
   readonly columns: readonly SqlColumn[]
-  /** The file of a truncated result has one more row. */
+  /** If the result is truncated, its file contains one row more than this. */
   readonly rowCount: number
 }
 

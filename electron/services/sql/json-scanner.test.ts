@@ -22,7 +22,7 @@ describe('JsonScanner', () => {
     expect(typeOf(shape)).toBe(`STRUCT("a" ${type})`)
   })
 
-  it('accepts the same damaged objects as JSON.parse', () => {
+  it('agrees with JSON.parse on which corrupted objects are valid', () => {
     const signs = fc.constantFrom('', ...Array.from('{}[]",:\\-+.e0 \n'))
     fc.assert(
       fc.property(fc.json({ maxDepth: 2 }), fc.nat(), signs, (json, position, sign) => {

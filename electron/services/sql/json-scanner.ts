@@ -1,6 +1,6 @@
 /**
- * Checks JSON values and adds them to a shape. It reads bytes and creates no objects, so that the types of the columns
- * can come from all records instead of a sample. `JSON.parse` would also round numbers.
+ * Validates JSON values and infers their types (`Shape`). It reads bytes and creates no objects, so that the types of
+ * the columns can come from all records instead of a sample. `JSON.parse` would also round numbers.
  */
 import { DOUBLE_DIGITS, fieldOf, itemsOf, Kind, MAX_TYPED_DEPTH, type Shape } from './shape.ts'
 import { shapePattern } from './shape-pattern.ts'
@@ -18,10 +18,13 @@ const CLOSE_OBJECT = 0x7d
 const OPEN_LIST = 0x5b
 const CLOSE_LIST = 0x5d
 
-/** The position after invalid JSON. */
+/** Returned instead of a position if the JSON is invalid. */
 const INVALID = -1
 const MAX_DEPTH = 200
-/** The scanner creates a pattern after this number of values, and again each time the number of scanned values doubles. */
+/**
+ * The scanner builds its fast-path regular expression after this many values, and rebuilds it whenever the count
+ * doubles.
+ */
 const FIRST_PATTERN_SCANS = 256
 /** Limits the memory for backtracking. */
 const MAX_MATCHED_BYTES = 64 * 1024
@@ -36,7 +39,7 @@ const MAX_ESCAPE_LENGTH = 12
 
 export class JsonScanner {
   readonly #shape: Shape
-  /** A shape only grows, so an outdated pattern is still correct. */
+  /** Inferred types only widen, so an outdated pattern is still correct. */
   #pattern: RegExp | null = null
   #scanCount = 0
   #nextPatternCount = FIRST_PATTERN_SCANS
@@ -51,8 +54,8 @@ export class JsonScanner {
   }
 
   /**
-   * Adds a JSON object in UTF-8 to the shape. Returns it in one line, with quotes around numbers that DuckDB would round.
-   * Returns null for all other bytes.
+   * Adds a JSON object in UTF-8 to the shape. Returns it in one line, with quotes around numbers that DuckDB would
+   * round. Returns null if the bytes are not a JSON object.
    */
   scan(bytes: Buffer): Buffer | null {
     if (bytes.length <= MAX_MATCHED_BYTES && this.#pattern?.test(bytes.toString('latin1'))) return bytes
@@ -76,7 +79,10 @@ export class JsonScanner {
     return Buffer.from(parts.join('"').replace(/[\r\n]/g, ' '), 'latin1')
   }
 
-  /** Invalid values must not change types. Few values change the shape, so only these are parsed twice. */
+  /**
+   * Validates the whole value before it changes an inferred type. Such changes are rare, so few values are parsed
+   * twice.
+   */
   #mayChangeShape(): boolean {
     if (this.#isValid !== null) return this.#isValid
     try {
@@ -186,7 +192,7 @@ export class JsonScanner {
     return kinds === 0 ? INVALID : end
   }
 
-  /** Returns the kinds of the number, or 0 if the text is not a number. */
+  /** Returns the `Kind` flags of the number, or 0 if the text is not a number. */
   #addNumber(shape: Shape | null, text: string): number {
     const [, whole, fraction = '', exponent = ''] = NUMBER.exec(text) ?? []
     if (whole === undefined) return 0

@@ -1,4 +1,4 @@
-/** The tables `kafka.*`: the state of a cluster. To add a table, add an entry to `KAFKA_TABLES`. */
+/** The `kafka.*` tables: the state of a cluster. To add a table, add an entry to `KAFKA_TABLES`. */
 
 import type { AppServices } from '#contract'
 import type { CallContext } from '#contract/define'
@@ -11,7 +11,7 @@ export interface TableContext extends CallContext {
   readonly services: Omit<AppServices, 'sql'>
   readonly connectionId: ConnectionId
   readonly nowMs: number
-  /** Adds a sentence about missing rows to the result. */
+  /** Adds a warning about missing rows to the result. */
   readonly note: (text: string) => void
 }
 
@@ -22,7 +22,7 @@ export interface KafkaTable {
   readonly description: string
   /** DuckDB types by name. */
   readonly columns: Readonly<Record<string, string>>
-  /** Returns JSON values in the order of the columns. A TIMESTAMP is an ISO text. */
+  /** Returns JSON values in the order of the columns. A TIMESTAMP is an ISO 8601 string. */
   readonly read: (context: TableContext) => Promise<Rows>
 }
 
@@ -362,7 +362,7 @@ async function forEachGroup(context: TableContext, read: (groupId: string) => Pr
   )
 }
 
-/** An object that cannot be read has no rows, and the result has a note. */
+/** Skips resources that cannot be read, and adds a warning to the result. */
 async function forEachName(
   context: TableContext,
   names: readonly string[],

@@ -16,7 +16,7 @@ import type { Snapshot, SnapshotStore } from './snapshot-store.ts'
 import { columnsOf, emptyContent, notesOf, selectLines, type TopicContent } from './topic-content.ts'
 
 const SAMPLE_RECORDS = 200
-/** A snapshot with this number of files is read again, because many small files are slow. */
+/** A snapshot is rebuilt when it reaches this many files, because many small files are slow. */
 const MAX_SNAPSHOT_FILES = 200
 const PROGRESS_RECORDS = 1_000
 
@@ -58,7 +58,7 @@ export async function loadTopic(load: TopicLoad): Promise<LoadedTable> {
   const canSave = load.limits.snapshotBytes > 0 && countOffsets(plan.log) > 0 && !isCut
   if (canSave && (base !== null || isWhole)) return snapshotTable(topic, await refresh(load, plan.log, base))
 
-  // The selected records may not have all columns.
+  // The selected records may lack some fields, so also infer columns from the newest records.
   const sample = needsValues ? await sampleContent(load, plan.log) : emptyContent()
   const content = { ...emptyContent(), shape: sample.shape }
   const ranges = isCut ? newestOffsets(plan.ranges, NEWEST_RECORDS) : plan.ranges
@@ -82,7 +82,7 @@ export async function loadTopic(load: TopicLoad): Promise<LoadedTable> {
   }
 }
 
-/** Returns the snapshot as `base` if its refresh reads no more records than the plan. */
+/** Returns the snapshot as `base` if refreshing it reads no more records than a direct scan. */
 export function chooseRead(
   source: TopicSource,
   plan: ScanPlan,
@@ -92,7 +92,7 @@ export function chooseRead(
     base: null,
     recordCount: Math.min(countOffsets(plan.ranges), source.demand.limit ?? Number.POSITIVE_INFINITY),
   }
-  // Compaction removes records that the snapshot has. A schema that was missing may be available again.
+  // The snapshot can be outdated: compaction removes records, and a missing schema may have become available.
   if (snapshot === null || source.mayBeCompacted || snapshot.content.undecodedCount > 0) return direct
   const isTruncated = snapshot.log.some(({ partition, to }) => to > (plan.log[partition]?.to ?? -1))
   const recordCount = countOffsets(newerOffsets(plan.log, snapshot))
@@ -108,7 +108,7 @@ export function newerOffsets(log: readonly OffsetRange[], snapshot: Snapshot | n
   }))
 }
 
-/** Reads the newest records for their columns. A topic without values has the columns of its subject. */
+/** Infers the columns from the newest records. If the topic has no values, uses its registered schema. */
 export async function sampleContent(reader: TopicReader, log: readonly OffsetRange[]): Promise<TopicContent> {
   const content = emptyContent()
   const lines = new RecordLines({ ...reader, content, keys: null, needsValues: true, write: () => {} })

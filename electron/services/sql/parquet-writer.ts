@@ -13,7 +13,7 @@ import type { SqlLimits } from './engine-contract.ts'
 import { OVER_LIMIT } from './sql-errors.ts'
 
 const MIN_PART_BYTES = 16 * MIB
-/** A part has at least this share of all bytes so far. So 16 GiB need about 50 files. */
+/** Minimum size of a part, as a fraction of all bytes written so far. 16 GiB then need about 50 files. */
 const MIN_PART_SHARE = 1 / 8
 /** Size of the rows that each thread of DuckDB collects before it writes them. */
 const ROW_GROUP_BYTES = 16 * MIB

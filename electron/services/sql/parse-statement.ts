@@ -15,7 +15,7 @@ import {
   tableNodes,
 } from './syntax-tree.ts'
 
-/** A use of a table. The positions refer to the text after `bindParameters`. */
+/** A table reference. The positions refer to the text after `bindParameters`. */
 export interface TableUse {
   /** For example `['kafka', 'topics']`. */
   readonly names: readonly string[]
@@ -31,9 +31,9 @@ export interface TableUse {
 export interface Demand {
   readonly conditions: readonly Condition<string>[]
   readonly limit?: number | undefined
-  /** The names that can be fields of a value, in lower case. Null for all fields. */
+  /** The lower-case names of the value fields that the statement may use. Null for all fields. */
   readonly fields: readonly string[] | null
-  /** The index of the last condition or the LIMIT in the text of the user. */
+  /** The character offset of the last condition or the LIMIT in the original statement. */
   readonly textOffset?: number | undefined
 }
 
@@ -162,7 +162,10 @@ async function areScalar(names: readonly string[], { session, signal }: Parser):
   return names.every((name) => known.includes(name))
 }
 
-/** Other table functions change DuckDB or run further SQL. For example, `enable_logging` can end the process. */
+/**
+ * The allowed table functions. Others can reconfigure DuckDB or run further SQL. For example, `enable_logging` can end
+ * the process.
+ */
 const TABLE_FUNCTIONS =
   /^(range|generate_series|unnest|repeat|glob|json_(each|tree)|sniff_csv|read_(csv|json|ndjson|parquet|text|blob)\w*|parquet_(scan|schema|metadata)|duckdb_(functions|keywords|types)|pg_timezone_names)$/i
 
@@ -179,12 +182,14 @@ function checkSources(root: SyntaxNode, statement: EditedText): void {
 
 async function serialize(text: string, { session, signal }: Parser): Promise<Serialized> {
   const rows = await session.texts(`SELECT json_serialize_sql(${quoteText(text)})`, signal)
-  // A node without a place has the location 2^64 - 1, which JavaScript would round.
+  // DuckDB reports an unknown location as 2^64 - 1, which JavaScript would round.
   const json = (rows[0]?.[0] ?? '{}').replace(/"query_location":\d{20}/g, '"query_location":0')
-  return JSON.parse(json) as Serialized // the version of DuckDB is fixed, and tests cover each property
+  return JSON.parse(json) as Serialized // safe: the DuckDB version is pinned, and tests cover each property
 }
 
-/** Converts the operand `v`. The result is NULL if DuckDB would compare in another way than `planScan`. */
+/**
+ * SQL that casts the operand `v` for each column. It yields NULL if DuckDB and `planScan` would compare differently.
+ */
 const OPERANDS: Readonly<Record<string, string>> = {
   _key: "CASE WHEN typeof(v) = 'VARCHAR' THEN v END",
   _partition: 'CASE WHEN v::DOUBLE = v::BIGINT THEN v::BIGINT END',
@@ -192,7 +197,7 @@ const OPERANDS: Readonly<Record<string, string>> = {
   _timestamp: 'epoch_ms(v::TIMESTAMP)',
 }
 
-/** Calculates operands such as `now() - INTERVAL 1 HOUR`. Returns no condition if this fails. */
+/** Evaluates operands such as `now() - INTERVAL 1 HOUR`. Returns no condition if this fails. */
 async function evaluate(condition: Condition<SyntaxNode>, parser: Parser): Promise<Condition<string>[]> {
   const { session, signal } = parser
   const template = (await serialize('SELECT 1', parser)).statements?.[0]?.node
@@ -212,7 +217,7 @@ async function evaluate(condition: Condition<SyntaxNode>, parser: Parser): Promi
       values.push(...row)
     }
   } catch {
-    return [] // The statement itself reports an invalid operand, with its place.
+    return [] // Running the statement reports the invalid operand and its position.
   }
   return [{ ...condition, values }]
 }

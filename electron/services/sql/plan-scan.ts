@@ -1,4 +1,7 @@
-/** Decides which offsets of a topic a statement needs. DuckDB applies all conditions again, so a plan can have too many. */
+/**
+ * Decides which offsets of a topic a statement needs. DuckDB applies all conditions again, so a plan may safely include
+ * extra records.
+ */
 import { type KafkaClient, type OffsetRange, planRanges, type RangeStart } from '#broker'
 import { AppError } from '#contract/errors'
 import type { PayloadFormats } from '#contract/messages'
@@ -8,13 +11,17 @@ import type { Demand } from './parse-statement.ts'
 import { countOffsets, MAX_FAILING_MS, readRanges } from './read-ranges.ts'
 import type { Condition } from './syntax-tree.ts'
 
-/** Number of keys from each end of each partition that must match a partitioner. */
+/** Number of keys to sample at both ends of each partition, to detect the partitioner. */
 const KEY_SAMPLES = 20
-/** A plan relies on samples of keys or timestamps only for at least this number of records. */
+/** Scans with fewer records never skip records based on sampled keys or timestamps. */
 const MIN_RECORDS_FOR_SAMPLES = 10_000
-/** A read continues for this time after an upper bound of `_timestamp`. By default, producers retry for 2 minutes. */
+/**
+ * Reads this far past an upper bound on `_timestamp`, to catch late records. By default, producers retry for 2 minutes.
+ */
 const MAX_LATE_MINUTES = 5
-/** Number of timestamps from the start, the middle and the end of a skipped range that must be after the bound. */
+/**
+ * Number of timestamps to sample at the start, middle and end of a range. It is skipped only if all exceed the bound.
+ */
 const TIME_SAMPLES = 100
 
 export interface TopicAccess {
@@ -25,11 +32,11 @@ export interface TopicAccess {
 }
 
 export interface ScanPlan {
-  /** All offsets of the topic, by partition. */
+  /** The full offset range of each partition. */
   readonly log: readonly OffsetRange[]
   readonly ranges: readonly OffsetRange[]
   readonly keys: readonly string[] | null
-  /** The assumptions of the plan. Without notes, the plan has all matching records. */
+  /** Assumptions that the plan makes. If there are none, the plan covers all matching records. */
   readonly notes: readonly string[]
 }
 
@@ -64,8 +71,8 @@ export async function planScan(
 }
 
 /**
- * Producers set timestamps, so an old timestamp can follow a new one, and Kafka cannot find the last record before a time.
- * The plan skips newer records only if samples show no such timestamps.
+ * Producers set timestamps, so they can be out of order, and Kafka cannot find the last record before a time. The plan
+ * skips later offsets only if samples show no out-of-order timestamps.
  */
 async function skipNewerRecords(access: TopicAccess, plan: ScanPlan, untilMs: number): Promise<ScanPlan> {
   if (!Number.isSafeInteger(untilMs) || countOffsets(plan.ranges) < MIN_RECORDS_FOR_SAMPLES) return plan
@@ -103,7 +110,7 @@ async function skipOtherPartitions(access: TopicAccess, plan: ScanPlan): Promise
   const { log, ranges, keys } = plan
   if (access.formats.key !== 'auto') return plan // the partitioner needs the bytes of the key
   if (keys === null || ranges.length < 2 || countOffsets(ranges) < MIN_RECORDS_FOR_SAMPLES) return plan
-  if (keys.some((key) => key.includes(MASK))) return plan // a masked key stands for many keys
+  if (keys.some((key) => key.includes(MASK))) return plan // different keys can look the same after masking
   const samples = await sampleKeys(access, log)
   const places = keys.map((key) => locateKey({ key, partitioner: null, samples }, log.length))
   const partitioner = places[0]?.partitioner ?? null

@@ -14,7 +14,7 @@ export interface ResultProduction extends JobContext {
   readonly readRows: (offset: number) => Promise<readonly SqlRow[]>
 }
 
-/** Produces each row as a JSON object. The column `_key` is the key and not a field. Returns the text for the job. */
+/** Produces each row as a JSON object. The `_key` column becomes the record key. Returns the job's result message. */
 export async function produceResult(
   { columns, rowCount }: StoredResult,
   { client, topic, readRows, signal, report }: ResultProduction,

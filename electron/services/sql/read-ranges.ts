@@ -1,4 +1,4 @@
-/** Reads ranges of offsets completely. A query must not run on a part of its records, so every failure ends the read. */
+/** Reads ranges of offsets completely. A query must not run on partial data, so every failure ends the read. */
 import { setImmediate } from 'node:timers/promises'
 import { type KafkaClient, type OffsetRange, RecordReader, type RecordView, systemRuntime } from '#broker'
 import { ChangeNotifier } from '#broker/base/change-notifier'
@@ -7,7 +7,7 @@ import { toAppError } from '../cluster-access.ts'
 
 const FETCH_WAIT_MS = 100
 export const MAX_FAILING_MS = 10_000
-/** After this number of records, the thread handles other messages, such as a cancellation. */
+/** After this many records, the thread handles other messages, such as a cancellation. */
 const SLICE_RECORDS = 2_000
 /** Limits the memory for fetched records. */
 const MAX_OPEN_PARTITIONS = 32
@@ -18,7 +18,7 @@ export interface RangeRead {
   readonly ranges: readonly OffsetRange[]
   readonly maxRecords?: number | undefined
   readonly signal: AbortSignal
-  /** If it returns a promise, it receives the same record again after the promise has resolved. */
+  /** If the callback returns a promise, it is called again with the same record after the promise resolves. */
   readonly visit: (record: RecordView, partition: number) => Promise<unknown> | null
 }
 
@@ -87,7 +87,7 @@ export function countOffsets(ranges: readonly OffsetRange[]): number {
   return ranges.reduce((sum, { from, to }) => sum + Math.max(0, to - from), 0)
 }
 
-/** Returns the last `count` offsets. All partitions have the same share, except for partitions with fewer records. */
+/** Returns the last `count` offsets, divided evenly among the partitions. A short partition contributes all it has. */
 export function newestOffsets(ranges: readonly OffsetRange[], count: number): OffsetRange[] {
   let left = count
   return ranges

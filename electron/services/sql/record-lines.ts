@@ -19,7 +19,7 @@ const NO_SCHEMA_ID = {
 const NO_REGISTRY = { reason: 'The value is binary, and the connection has no schema registry.' }
 
 export interface LineOptions {
-  /** Receives the shape of the values. */
+  /** Collects the inferred types of the values. */
   readonly content: TopicContent
   readonly schemas: SchemaDecoders | null
   readonly formats: PayloadFormats

@@ -1,4 +1,4 @@
-/** Decides what each table name of a statement means: a topic, a table `kafka.*`, or a file. */
+/** Resolves each table name in a statement to a topic, a `kafka.*` table or a file. */
 import path from 'node:path'
 import type { CallContext } from '#contract/define'
 import { quoteName, quoteText, type SqlSpan } from '#contract/sql-text'
@@ -43,7 +43,7 @@ export async function resolveTables(
     const table = await findTable(use, resolver)
     const earlier = [...tables].find(([, other]) => identityOf(other) === identityOf(table))?.[0]
     const view = earlier ?? `loupe_table_${tables.size}`
-    // Two uses of a topic see the same records, so the conditions of one use do not apply.
+    // All references to a topic share one scan, so the conditions of a single reference cannot be pushed down.
     tables.set(
       view,
       earlier === undefined ? table : { ...table, demand: { conditions: [], fields: use.demand.fields } },

@@ -27,7 +27,7 @@ export class RunHistory {
       migrations: [],
       logger,
     })
-    // A crash during a run leaves its file.
+    // Delete the files that a crashed run left behind.
     for (const name of fs.existsSync(this.#folder) ? fs.readdirSync(this.#folder) : [])
       if (!this.runs.some(({ id, hasRows }) => hasRows && name.startsWith(id)))
         fs.rmSync(path.join(this.#folder, name), { recursive: true, force: true })

@@ -1,7 +1,7 @@
 /**
- * A regular expression for JSON objects that are valid and do not change a shape. Most values of a topic are such objects, and
- * V8 matches them several times faster than `JsonScanner` reads them. Each text can match in only one way, which limits
- * backtracking.
+ * Builds a regular expression that matches valid JSON objects whose fields fit the inferred types. Most values of a
+ * topic are such objects, and V8 matches them several times faster than `JsonScanner` reads them. Each text can match
+ * in only one way, which limits backtracking.
  */
 import { DOUBLE_DIGITS, Kind, type Shape } from './shape.ts'
 

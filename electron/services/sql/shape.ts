@@ -1,4 +1,4 @@
-/** The shape of a field: the kinds of values that it has in a topic. The shape determines the type of its column. */
+/** Type inference. The shape of a field records which kinds of values occur in it, and determines its column type. */
 import { quoteName } from '#contract/sql-text'
 
 /** Bits of `Shape.kinds`. */
@@ -8,7 +8,7 @@ export const Kind = {
   /** An integer outside of int64. */
   hugeInteger: 4,
   fraction: 8,
-  /** A number that DOUBLE would round, or a decimal of a schema. */
+  /** A number that DOUBLE would round, or a decimal declared by a schema. */
   exact: 16,
   text: 32,
   date: 64,
@@ -31,9 +31,9 @@ const FAMILIES = Object.entries({
 
 /** Maximum number of fields of an object. */
 const MAX_FIELDS = 500
-/** Values below this depth stay JSON. */
+/** Values nested deeper than this keep the type JSON. */
 export const MAX_TYPED_DEPTH = 12
-/** DOUBLE keeps this number of digits of every number. */
+/** Number of significant digits that DOUBLE always preserves. */
 export const DOUBLE_DIGITS = 15
 const MAX_DECIMAL_DIGITS = 38
 /** DuckDB calculates much faster with decimals of up to this number of digits. */
@@ -51,7 +51,7 @@ export interface Shape {
   readonly fields: Shape[]
   /** The items of a list, or the values of a map. */
   items: Shape | null
-  /** True if the object has a field that a STRUCT cannot have. */
+  /** True if the object has a field that a STRUCT cannot represent. */
   hasOtherFields: boolean
 }
 
@@ -64,7 +64,10 @@ export function itemsOf(shape: Shape): Shape {
   return shape.items
 }
 
-/** Finds or adds a field. Returns null if a STRUCT cannot have it: names in SQL are not empty and ignore case. */
+/**
+ * Finds or adds a field. Returns null if the name is empty or differs from another only in case, which a STRUCT does
+ * not allow.
+ */
 export function fieldOf(shape: Shape, name: string): Shape | null {
   const { fields } = shape
   const found = fields.find((field) => field.name === name)
@@ -127,7 +130,7 @@ function otherType({ kinds }: Shape): string {
   if (kinds === Kind.boolean) return 'BOOLEAN'
   if (kinds === Kind.date) return 'DATE'
   if (kinds & Kind.text) return 'VARCHAR'
-  // TIMESTAMP_NS has no offsets and a short range of years. `zoned` marks both.
+  // TIMESTAMP_NS cannot store UTC offsets or distant years. The `zoned` flag covers both cases.
   if (kinds & Kind.nanoseconds) return kinds & (Kind.zoned | Kind.date) ? 'VARCHAR' : 'TIMESTAMP_NS'
   return kinds & Kind.zoned ? 'TIMESTAMPTZ' : 'TIMESTAMP'
 }

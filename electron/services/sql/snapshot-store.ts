@@ -10,10 +10,10 @@ const MANIFEST = 'manifest-1.json'
 
 export interface Snapshot {
   readonly takenAtMs: number
-  /** The offsets of the topic at this time, by partition. */
+  /** The offset range of each partition when the snapshot was taken. */
   readonly log: readonly OffsetRange[]
   readonly content: TopicContent
-  /** Absolute paths, with sizes that reveal incomplete files. */
+  /** Absolute paths. The sizes are used to detect incomplete files. */
   readonly files: readonly { readonly path: string; readonly sizeBytes: number }[]
 }
 
@@ -34,7 +34,7 @@ export class SnapshotStore {
       fs.utimesSync(this.#folderOf(key), new Date(), new Date())
       return snapshot.files.every((file) => fs.statSync(file.path).size === file.sizeBytes) ? snapshot : null
     } catch {
-      return null // The topic is read again.
+      return null // The caller reads the topic from Kafka instead.
     }
   }
 

@@ -25,7 +25,7 @@ import { columnsOf } from './topic-content.ts'
 
 const PROGRESS_INTERVAL_MS = 100
 const MAX_WAITING_RUNS = 32
-/** The speed of a smaller read is too inexact for an estimate. */
+/** Smaller reads are too short to measure the read speed. */
 const MIN_MEASURED_RECORDS = 10_000
 /** The speed for estimates before the first large read. */
 const ASSUMED_RECORDS_PER_MS = 300
@@ -38,12 +38,12 @@ export class SqlEngine {
   readonly #clients = new ClientCache('loupe-sql')
   readonly #schemasFor = createSchemaCache(systemRuntime.clock)
   readonly #closing = new AbortController()
-  /** The running calls. Ending the thread during a call of DuckDB would crash the process. */
+  /** The running calls. Ending the thread during a DuckDB call would crash the process. */
   readonly #calls = new Set<Promise<unknown>>()
   #parser: Promise<DuckDbSession> | null = null
   #queue: Promise<unknown> = Promise.resolve()
   #waitingCount = 0
-  /** The first page of the last result. Opening its file takes as long as a small query. */
+  /** Caches the first page of the last result, because opening its file takes as long as a small query. */
   #firstPage: { readonly resultFile: string; readonly rows: SqlRow[] } | null = null
   #msPerRecord: number | null = null
 
@@ -181,7 +181,7 @@ export class SqlEngine {
     }
   }
 
-  /** The parser also calculates operands of the user, so it has no access to files. */
+  /** The parser session also evaluates user expressions, so it must not have file access. */
   #openParser(): Promise<DuckDbSession> {
     this.#parser ??= DuckDbSession.open({
       file: ':memory:',

@@ -8,12 +8,12 @@ import { type EditedText, offsetOfByte } from './edited-text.ts'
 
 const MAX_MESSAGE_LENGTH = 600
 
-/** `offset` is an index in the text of the user. */
+/** `offset` is a character offset in the original statement. */
 export function errorAt(offset: number, message: string): AppError {
   return new AppError('invalid-input', message, { detail: { offset } })
 }
 
-/** DuckDB's parser does not report what it expects. The previous token shows it in the usual cases. */
+/** DuckDB's parser does not report what it expected. In common cases, the previous token implies it. */
 const EXPECTATIONS: readonly (readonly [RegExp, string])[] = [
   [/^$/, 'SELECT, FROM, WITH, DESCRIBE or SUMMARIZE'],
   [/^(from|join)$/i, 'a topic, a file or a subquery'],
@@ -60,7 +60,7 @@ export function syntaxError(statement: EditedText, offset: number, message: stri
   )
 }
 
-/** True if one letter is missing, or two letters are exchanged. */
+/** True if one letter is missing, or two letters are swapped. */
 function isMisspelled(word: string, keyword: string): boolean {
   return (
     word !== keyword &&
@@ -80,7 +80,7 @@ const DuckDbError = z.object({
   candidates: z.string().optional(),
 })
 
-/** Converts an error of a connection with `errors_as_json`. */
+/** Converts a DuckDB error in the `errors_as_json` format. */
 export function statementError(
   error: unknown,
   statement: EditedText,
@@ -130,7 +130,7 @@ export async function withSqlErrors<T>(activity: string, task: () => Promise<T>)
   }
 }
 
-/** Returns ` Did you mean …?`, or an empty text if no name is similar. */
+/** Returns ` Did you mean …?`, or an empty string if no name is similar. */
 export function suggestName(name: string, names: readonly string[]): string {
   let best = { name: '', distance: Math.max(3, name.length / 2) }
   for (const other of names) {

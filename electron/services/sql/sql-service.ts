@@ -1,6 +1,6 @@
 /**
- * Implements the area `sql` of the contract. This thread resolves names and reads the state of clusters. The thread
- * `sql-engine` reads records and runs DuckDB.
+ * The `sql` service. It resolves table names and reads cluster metadata. The `sql-engine` thread reads records and runs
+ * DuckDB.
  */
 import { createHash, randomUUID } from 'node:crypto'
 import path from 'node:path'
@@ -51,7 +51,7 @@ const LIMITS: SqlLimits = {
 const MASKING_NOTE =
   'Masking was on: conditions, joins and groups used the masked records. Files are not masked.'
 
-/** Replaces defaults. */
+/** Overrides for the default settings. */
 export interface SqlOptions {
   readonly limits?: Partial<SqlLimits>
 }
@@ -64,11 +64,11 @@ interface RunOptions extends SqlOptions {
 export interface SqlParts extends SqlOptions {
   readonly dataDirectory: string
   readonly access: ClusterAccess
-  /** Has the formats that the user has selected in the message browser. */
+  /** Stores the payload formats that the user has selected in the message browser. */
   readonly workspace: Pick<WorkspaceStore, 'read'>
   /** Undefined while masking is off. */
   readonly masking: () => MaskingRules | undefined
-  /** Returns the other services. The tables `kafka.*` use them. */
+  /** Returns the other services. The `kafka.*` tables use them. */
   readonly services: () => Omit<AppServices, 'sql'>
   readonly jobs: Pick<JobRunner, 'start'>
   readonly clock: Clock
@@ -122,7 +122,7 @@ export class SqlService {
         files: await listFiles(filesFolder, DATA_FILE),
       }),
       functions: async (_, context) => (await this.#engine()).functions(null, context),
-      // The error of a cast contains the value.
+      // Masking also hides errors, because a failed cast quotes the value.
       history: async () =>
         this.#history.runs.map((run) =>
           run.error === null || this.#isVisible(run) ? run : { ...run, error: 'Masking hides this error.' },
@@ -195,7 +195,8 @@ export class SqlService {
     const [stats] = await this.#parts
       .services()
       .topics.stats({ connectionId: table.connectionId, names: [table.topic] }, context)
-    // Without topic ids, a topic that was created again looks like the old topic. It is always read again, too.
+    // Without topic ids, a recreated topic cannot be detected. Treat the topic as compacted, so that it is always
+    // reread.
     return {
       ...(await this.#sourceOf(table)),
       mayBeCompacted: stats?.cleanupPolicy !== 'delete' || table.topicId === null,
@@ -215,7 +216,7 @@ export class SqlService {
     return scans
   }
 
-  /** As `sql.run` of the contract. `npm run sql` passes its own folder and limits. */
+  /** Implements `sql.run`. `npm run sql` passes its own folder and limits. */
   async *run(
     statement: SqlStatement,
     { scope, filesFolder, limits }: RunOptions,
@@ -302,7 +303,7 @@ export class SqlService {
         'invalid-input',
         'This result can contain masked values. Turn masking off and run the query again.',
       )
-    await services().topics.get({ connectionId, name: topic }, context) // a typing error must not create a topic
+    await services().topics.get({ connectionId, name: topic }, context) // a typo must not create a topic
     const engine = await this.#engine()
     const { id } = jobs.start({
       connectionId,

@@ -1,4 +1,4 @@
-/** The thread `sql-engine`. */
+/** The `sql-engine` thread. */
 import { silentLogger } from '#broker/base/logger'
 import { runWorker } from '#broker/cluster/run-worker'
 import { messagePortTransport } from '../../host/message-port-transport.ts'

@@ -293,7 +293,7 @@ describe('reading', () => {
     })
   })
 
-  it('refreshes a snapshot after new records, new types, deleted records and a new topic', async () => {
+  it('refreshes a snapshot after new records, new types, deleted records and a recreated topic', async () => {
     const text = 'SELECT sum(n) FROM growing'
     await fill('growing', ['{"n":1}', '{"n":2}'])
     await app.run(text)
@@ -338,7 +338,7 @@ describe('reading', () => {
     ).rejects.toThrow('was deleted while')
   })
 
-  it('has the state of the cluster as tables', async () => {
+  it('exposes cluster metadata as tables', async () => {
     const counts = await rowsOf(
       KAFKA_TABLES.map(({ name }) => `SELECT '${name}', count(t) > 0 FROM kafka.${name} t`).join(
         ' UNION ALL ',
@@ -355,7 +355,7 @@ describe('reading', () => {
     ])
   })
 
-  it('distinguishes topics from the names of WITH, and describes topics', async () => {
+  it('distinguishes topics from CTE names, and describes topics', async () => {
     expect(
       await rowsOf(
         'WITH RECURSIVE r(n) AS (SELECT 1 UNION SELECT n + 1 FROM r WHERE n < 2) FROM (WITH orders AS (FROM Orders WHERE id = 2) SELECT n FROM orders JOIN r ON id = n); -- end',
@@ -436,7 +436,7 @@ describe('results', () => {
     expect((await promisify(execFile)(process.execPath, args)).stdout).toBe('1,Gent\n2,"Wien, ""AT"""\n')
   })
 
-  it('runs the query of a terminal in the open app, but only with its token', async () => {
+  it('runs a command-line query in the running app, but only with the app token', async () => {
     await app.serveTerminal()
     const text = "SELECT city, repeat('é', 100000) FROM orders JOIN 'ids.csv' USING (id)"
     fs.writeFileSync(path.join(app.dataDirectory, 'ids.csv'), 'id\n1\n')
@@ -452,7 +452,7 @@ describe('results', () => {
 })
 
 describe('bad input', () => {
-  // ^ marks the place of the error.
+  // ^ marks the position of the error.
   it.each([
     ["SELECT '🙂é' FROM ^WHERE", 'Expected a topic'],
     ['SELECT (1 + 2^', 'closing parenthesis'],
@@ -488,7 +488,7 @@ describe('bad input', () => {
 
   const ENDLESS = 'SELECT sum(a.range * b.range) FROM range(9999999) a, range(999999) b'
 
-  it('cancels a query, and cuts a cross join at the row limit', async () => {
+  it('cancels a query, and truncates a cross join at the row limit', async () => {
     const stop = new AbortController()
     await expect(
       app.run(ENDLESS, {

@@ -1,4 +1,4 @@
-/** Reads and exports the result in the file of a run. */
+/** Reads and exports the stored result of a query. */
 import fs from 'node:fs'
 import path from 'node:path'
 import type { DuckDBConnection } from '@duckdb/node-api'

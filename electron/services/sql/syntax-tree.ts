@@ -14,7 +14,7 @@ export interface SyntaxNode {
   readonly column_names?: readonly string[]
   readonly using_columns?: readonly string[]
   readonly function_name?: string
-  /** Before a function, these names can be a column: `o.city.upper()`. */
+  /** In a chained call such as `o.city.upper()`, `catalog` and `schema` name a column. */
   readonly catalog?: string
   readonly schema?: string
   readonly function?: SyntaxNode
@@ -44,7 +44,7 @@ export interface SyntaxNode {
 
 export type Operator = 'in' | '<' | '<=' | '>' | '>='
 
-/** A comparison that all used rows of a table pass. */
+/** A WHERE comparison that can be pushed down to the topic scan. */
 export interface Condition<Value> {
   readonly column: string
   readonly operator: Operator
@@ -53,7 +53,7 @@ export interface Condition<Value> {
   readonly location: number
 }
 
-/** Each operator, and the operator for exchanged operands. */
+/** Each operator, and its equivalent when the operands are swapped. */
 const COMPARISONS = new Map<unknown, readonly [Operator, Operator]>([
   ['COMPARE_EQUAL', ['in', 'in']],
   ['COMPARE_LESSTHAN', ['<', '>']],
@@ -72,7 +72,7 @@ export function allNodes(node: object): SyntaxNode[] {
   return [node, ...childrenOf(node).flatMap(allNodes)]
 }
 
-/** Returns the uses of tables. Names that a WITH clause defines are not tables. */
+/** Returns the table references. Names that a WITH clause defines are not tables. */
 export function tableNodes(node: SyntaxNode, defined: readonly string[] = []): SyntaxNode[] {
   if (node.type === 'BASE_TABLE')
     return !node.schema_name && defined.includes(node.table_name?.toLowerCase() ?? '') ? [] : [node]
@@ -85,7 +85,7 @@ export function tableNodes(node: SyntaxNode, defined: readonly string[] = []): S
   return [...tables, ...childrenOf({ ...node, cte_map: null }).flatMap((child) => tableNodes(child, names))]
 }
 
-/** Returns all names in the statement that can be fields of a value, in lower case. Null if it can use any field. */
+/** Returns the lower-case names of the value fields that the statement may use. Null if it may use any field. */
 export function fieldsOf(root: SyntaxNode): string[] | null {
   const aliases = tableNodes(root).map(aliasOf)
   const fields = new Set<string>()
@@ -109,7 +109,7 @@ export function fieldsOf(root: SyntaxNode): string[] | null {
   return [...fields]
 }
 
-/** Returns the conditions of the WHERE clause on `_key`, `_offset` and the other columns of records. */
+/** Returns the conditions of the WHERE clause on `_key`, `_offset` and the other record metadata columns. */
 export function conditionsOf(root: SyntaxNode, table: SyntaxNode): Condition<SyntaxNode>[] {
   const select = allNodes(root).find((node) => joinedTables(node.from_table).includes(table))
   if (!select?.where_clause || select.sample || table.column_name_alias?.length) return []

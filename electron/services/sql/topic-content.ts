@@ -3,17 +3,17 @@ import type { SqlColumn } from '#contract/sql'
 import { quoteName, quoteText } from '#contract/sql-text'
 import { conflictsOf, emptyShape, type Shape, structOf, typeOf } from './shape.ts'
 
-/** Facts about the values that were read. */
+/** The inferred types and counts of the values that were read. */
 export interface TopicContent {
   readonly shape: Shape
   /** Values that are text, but not JSON objects. */
   textCount: number
   undecodedCount: number
-  /** The place and the reason for the first value that could not be decoded. */
+  /** The location and error of the first value that could not be decoded. */
   firstFailure: string | null
 }
 
-/** The last millisecond of the year 9999. Larger timestamps have another unit. */
+/** The last millisecond of the year 9999. Larger timestamps are not in milliseconds. */
 const MAX_TIMESTAMP_MS = 253_402_300_799_999
 const MAX_CONFLICTS = 10
 
@@ -62,7 +62,7 @@ export function selectLines(
     .map(({ name, type, source }) => `CAST(${source} AS ${type}) AS ${quoteName(name)}`)
   const shape = { ...content.shape, fields: content.shape.fields.filter(isUsed) }
   const value = shape.fields.length === 0 ? 'JSON' : structOf(shape, 'reading')
-  // The scanner has checked the lines. `ignore_errors` only accepts objects that have the same key twice.
+  // The scanner has validated the lines. `ignore_errors` is needed only for objects with duplicate keys.
   return `SELECT ${columns.join(', ')} FROM read_json(${quoteText(file)}, format = 'newline_delimited', ignore_errors = true,
     maximum_object_size = ${maxLineBytes}, hive_partitioning = false, columns = {k: 'VARCHAR', p: 'INTEGER', o: 'BIGINT', t: 'BIGINT',
     h: 'MAP(VARCHAR, VARCHAR)', x: 'VARCHAR', v: ${quoteText(value)}})`

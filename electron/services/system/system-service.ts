@@ -1,4 +1,4 @@
-/** Area `system`: the version, the machine and the changelog. */
+/** The `system` service: the version, the machine and the changelog. */
 import zlib from 'node:zlib'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'

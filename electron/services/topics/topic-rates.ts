@@ -48,7 +48,7 @@ export async function readTopicRates(
   }
   const all = topics.flatMap(({ sampled }) => sampled)
   const [first, last] = await Promise.all([offsetsAt(nowMs - HOUR_MS, all), offsetsAt(LATEST, all)])
-  // Most topics of a large cluster have no new records, and need no offsets for the times between.
+  // Most topics of a large cluster are idle, so skip their intermediate offset lookups.
   const active = all.filter(({ topic, partition }) => {
     const key = partitionKey({ topic, partition })
     return offsetOrEnd(first.get(key), last.get(key)) !== last.get(key)

@@ -171,7 +171,7 @@ function countRecords(
 
 /**
  * Returns the topics with transactions. In these topics, some offsets are transaction markers instead of records.
- * Leaders store producers for a day (`producer.id.expiration.ms`). The result includes topics whose leaders do not
+ * Leaders keep producer state for a day (`producer.id.expiration.ms`). The result includes topics whose leaders do not
  * respond or are older than Kafka 2.8.
  */
 function topicsWithTransactions(

@@ -1,4 +1,7 @@
-/** Area `topics`: the list, statistics, one topic in detail, and changes. The guard checks every change. */
+/**
+ * The `topics` service: lists, describes and modifies topics. Every change must pass the connection's read-only and
+ * confirmation checks.
+ */
 
 import type { KafkaClient, TopicMetadata } from '#broker'
 import type { Clock } from '#broker/base/clock'
@@ -65,7 +68,7 @@ export function createTopicsService(access: ClusterAccess, clock: Clock): Topics
   }
 }
 
-/** The methods that change the cluster immediately. The area `changes` has the changes that can be staged. */
+/** The methods that change the cluster immediately. For staged operations, see the `changes` service. */
 function changes(access: ClusterAccess, clock: Clock): Pick<Topics, 'create' | 'deleteRecords'> {
   return {
     create: (input, { signal }) =>
@@ -163,7 +166,7 @@ async function readTopic(client: KafkaClient, name: string, signal: AbortSignal)
   const partitionsWithLeader = topic.partitions.filter(({ leaderId }) => leaderId >= 0)
   const at = (timestampMs: number) =>
     partitionsWithLeader.map(({ partition }) => ({ topic: name, partition, timestampMs }))
-  // The page needs the metadata. The other values are null if a broker does not respond in time.
+  // Only the metadata is required. The other values are null if a broker does not respond in time.
   const options = { signal, timeoutMs: STATS_TIMEOUT_MS }
   const [starts, ends, logDirs, configs] = await Promise.all([
     client.admin.listOffsets(at(EARLIEST), options),

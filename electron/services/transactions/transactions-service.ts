@@ -1,4 +1,4 @@
-/** Area `transactions`: lists and aborts open and hanging transactions. */
+/** The `transactions` service: lists and aborts open and hanging transactions. */
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { int64FromJson, int64ToJson } from '#broker/base/int64'

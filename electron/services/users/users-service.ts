@@ -1,4 +1,4 @@
-/** Area `users`: lists users with SCRAM credentials. */
+/** The `users` service: lists users with SCRAM credentials. */
 import { KafkaError } from '#broker'
 import type { AppServices } from '#contract'
 import { asAppErrors, type ClusterAccess } from '../cluster-access.ts'

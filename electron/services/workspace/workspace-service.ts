@@ -1,4 +1,4 @@
-/** Area `workspace`: stores the state of the page, and sends changes to all open pages. */
+/** The `workspace` service: stores UI state and sends changes to all windows. */
 import type { AppServices } from '#contract'
 import type { WorkspaceStore } from '../../store/workspace-store.ts'
 import { watchValue } from '../watch.ts'

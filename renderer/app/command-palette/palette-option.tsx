@@ -10,7 +10,7 @@ interface PaletteOptionProps {
   readonly onChoose: () => void
 }
 
-/** Kinds whose names are words. All other names are data. */
+/** Kinds whose labels use the normal font. Other labels use the monospaced font. */
 const KINDS_WITH_WORDS: ReadonlySet<string> = new Set(['Action', 'Page', 'Setting', 'Connection'])
 
 export function PaletteOption({ id, row, isActive, onPoint, onChoose }: PaletteOptionProps) {

@@ -13,7 +13,7 @@ export interface FrameActions {
   readonly togglePlan: () => void
 }
 
-/** The actions of the window. The features provide all other actions. */
+/** Commands that control the window. The features provide all other commands. */
 export function useFrameCommands(frame: FrameActions): readonly Command[] {
   const scheme = useComputedColorScheme('light')
   const { settings, update } = useSettings()

@@ -13,7 +13,7 @@ export interface PaletteSources {
   readonly commands: readonly Command[]
 }
 
-/** Collects pages, connections, objects and commands. The lists of pages and objects change only with their content. */
+/** Collects pages, connections, Kafka resources and commands. The lists of pages and resources are memoized. */
 export function usePaletteSources(): PaletteSources {
   const connectionId = useConnectionId()
   const { profiles } = useConnections()

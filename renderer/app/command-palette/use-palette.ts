@@ -17,7 +17,7 @@ interface OpenCommand {
   readonly choice: ObjectChoice
 }
 
-/** The query, the rows and the keyboard of the palette. `command` is the action whose object the user selects. */
+/** The query, rows and key handling of the palette. `command` is set while the user selects the target of an action. */
 export function usePalette(frame: FrameActions, onClose: () => void) {
   const connectionId = useConnectionId()
   const recentKey = `palette.recent.${connectionId}`

@@ -1,13 +1,10 @@
 import { useHostLink } from '../../bridge/client-context.tsx'
 import { Button } from '../../ui/button.tsx'
 
-/**
- * After this number of failed attempts, the host has probably restarted with a new key. This page does not know the
- * new key.
- */
+/** After this many failed attempts, the back end has probably restarted with a new access token. */
 const RESTART_HINT_ATTEMPTS = 4
 
-/** A notice while the host is not reachable. The pages keep their old data. */
+/** A notice while the back end is not reachable. The pages keep their old data. */
 export function DisconnectedStrip() {
   const { state, failedAttempts, refusal, retry } = useHostLink()
   if (state !== 'lost') return null

@@ -16,7 +16,10 @@ const NOTICES: Readonly<Record<string, string>> = {
 
 const CHECK_INTERVAL_MS = 5 * 60_000
 
-/** Explains incomplete lists, because brokers filter them without an error. Listing ACLs needs the same permission. */
+/**
+ * Warns that lists may be incomplete, because brokers silently omit unauthorized resources. Detects a restricted user
+ * by whether ACLs can be listed.
+ */
 export function RestrictedStrip() {
   const { current, currentId } = useConnections()
   const notice = NOTICES[useCurrentPage().pathPattern]

@@ -34,7 +34,7 @@ function NavList({ items, isFolded }: { readonly items: readonly NavEntry[]; rea
   const connectionId = useConnectionId()
   const page = pageAt(useCurrentPage().pathPattern)
   const router = useRouter()
-  /** An open tab keeps its filter and view. The link has the address without them. */
+  /** Switch to the open tab, because following the plain link would reset its filter and view. */
   const showOpenTab = (event: MouseEvent, { name }: PageRoute) => {
     const { tabs, activePath } = tabStore.get()
     const tab = tabs.find((open) => open.page === name)

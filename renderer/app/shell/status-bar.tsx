@@ -4,10 +4,7 @@ import { connectionMark, GUARD_EXPLANATIONS, GUARD_LABELS } from '../../domain/e
 import { useBrokerCount } from '../../domain/use-cluster-summary.ts'
 import { StateDot } from '../../ui/badge.tsx'
 
-/**
- * Shows the scope of the page's data at the left, and the connection with its guard mode at the right. The page
- * renders the scope.
- */
+/** Shows the current page's summary on the left, and the connection and its protection mode on the right. */
 export function StatusBar({ scopeRef }: { readonly scopeRef: (element: HTMLElement | null) => void }) {
   const { state, profile, guard } = useConnection()
   const brokers = useBrokerCount()

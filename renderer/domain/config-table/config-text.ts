@@ -3,7 +3,7 @@ import { formatBytes, parseBytes } from '../../lib/format-bytes.ts'
 import { formatDuration, parseDuration } from '../../lib/format-duration.ts'
 
 /**
- * The largest long of Java. Configs such as `flush.ms` use it for "never". This is text, because a JavaScript number
+ * Java's `Long.MAX_VALUE`. Configs such as `flush.ms` use it for "never". This is text, because a JavaScript number
  * cannot represent it.
  */
 const LONG_MAX = '9223372036854775807'
@@ -20,7 +20,7 @@ const DURATION_UNITS: readonly (readonly [suffix: string, unit: ConfigUnit])[] =
   ['.hours', { ms: 3_600_000, symbol: 'h' }],
 ]
 
-/** Kafka's names of configs end with their unit. Returns null for a config without a unit. */
+/** Kafka config names end with their unit. Returns null for a config without a unit. */
 function unitOf(name: string): ConfigUnit | null {
   if (/(^|\.)(bytes|buffer\.size|buffer\.bytes)$/.test(name)) return 'bytes'
   return DURATION_UNITS.find(([suffix]) => name.endsWith(suffix))?.[1] ?? null
@@ -40,8 +40,8 @@ export function humanValue(name: string, value: string | null): string | null {
 }
 
 /**
- * Returns the value that Kafka expects for a typed text: `172800000` for `2 d`, and `-1` for `no limit`. Returns any
- * other text without the spaces around it, and the broker checks it.
+ * Returns the value that Kafka expects for a typed text: `172800000` for `2 d`, and `-1` for `no limit`. Other input is
+ * only trimmed; the broker validates it.
  */
 export function rawValue(name: string, text: string): string {
   const typed = text.trim()

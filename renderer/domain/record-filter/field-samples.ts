@@ -22,7 +22,7 @@ export const NO_SAMPLES: Samples = { recordCount: 0, fields: [] }
 const MAX_RECORDS = 500
 const MAX_FIELDS = 300
 const MAX_DEPTH = 4
-/** Maximum number of different values that are counted for a field. */
+/** Maximum number of distinct values that are counted for a field. */
 const MAX_VALUES = 200
 const MAX_SUGGESTED_VALUES = 5
 /** Maximum length of a suggested value. */

@@ -11,7 +11,7 @@ import type { FilterInput } from './use-filter-input.ts'
 export interface SearchTexts {
   /** The search of the newest records. Null if the field offers only one search. */
   readonly newest: string | null
-  /** The search of the whole range, and its estimated effort. */
+  /** The search of the whole range, and its estimated cost. */
   readonly all: string
   readonly allCost: string
 }

@@ -34,7 +34,7 @@ describe('suggestions', () => {
     expect(offered('cur').slice(0, 4)).toEqual(['cur', 'cur', 'currency = EUR', 'currency = SEK'])
   })
 
-  it('contain one search if the field has only one', () => {
+  it('contain only one search if the field offers only one scope', () => {
     const [search] = suggest('currency = SEK', samples, { hasNewest: false })
     expect(search?.suggestions).toMatchObject([{ scope: 'all' }])
   })

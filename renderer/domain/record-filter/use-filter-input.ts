@@ -1,4 +1,7 @@
-/** The state and the keys of the filter field: the typed text, the chip that is edited, and the chosen suggestion. */
+/**
+ * The state and the key handling of the filter field: the typed text, the chip that is edited, and the chosen
+ * suggestion.
+ */
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react'
 import { z } from 'zod'
 import { usePageState } from '../../navigation/page-state.ts'

@@ -38,7 +38,7 @@ export interface AclListProps {
   readonly updatedAtMs: number
 }
 
-/** The question about a permission, and the ACLs as a matrix, by principal or by resource. */
+/** Shows the permission check, and the ACLs as a matrix or as a list by principal or resource. */
 export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListProps) {
   const acls = listing?.acls
   const [order, setOrder] = usePageState<keyof typeof aclColumns>('order', 'principal')

@@ -27,7 +27,7 @@ const Search = z.object({
 const TABS_ID = 'acls'
 const ADD_LABELS = { matrix: 'Add ACLs', acls: 'Add ACLs', users: 'Add user', quotas: 'Add quota' } as const
 
-/** Who may do what, and the users and quotas of the cluster. */
+/** The ACLs, SCRAM users and quotas of the cluster. */
 export function AclsPage() {
   const client = useClient()
   const connectionId = useConnectionId()

@@ -23,7 +23,7 @@ export interface AskBarProps {
   readonly children?: ReactNode
 }
 
-/** Asks whether a principal may use an operation. The answer follows each change of a field. */
+/** Checks whether a principal may perform an operation. The result updates whenever a field changes. */
 export function AskBar({ draft, onChange, principals, result, problem, children }: AskBarProps) {
   const { principal, operation, resourceType, resourceName, host } = draft
   const change = (changed: Partial<QuestionDraft>) => onChange({ ...draft, ...changed })

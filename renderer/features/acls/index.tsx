@@ -4,7 +4,7 @@ import type { Command, CommandContext, Feature } from '../../navigation/feature.
 import { pageRoutes, routes } from '../../navigation/routes.ts'
 import { AclsPage } from './acls-page.tsx'
 
-/** Who may do what on the cluster. */
+/** The page for ACLs, users and quotas. */
 export const aclsFeature: Feature = {
   pages: [{ route: pageRoutes.acls, component: AclsPage, title: () => 'ACLs', icon: <ShieldCheck /> }],
   navItem: {

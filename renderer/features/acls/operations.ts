@@ -16,12 +16,12 @@ export const RESOURCE_OPTIONS = AclResourceType.options.map((value) => ({
   label: resourceNoun(value),
 }))
 
-/** Returns the operation, or the first one of the type if the type does not have it. */
+/** Returns the operation if the resource type supports it, or else the first supported operation. */
 export function operationFor(type: AclResourceType, operation: AclOperation): AclOperation {
   return OPERATIONS[type].includes(operation) ? operation : OPERATIONS[type][0]
 }
 
-/** Adds the type `User:` to a name without type. */
+/** Adds the prefix `User:` if the name has no principal type. */
 export function toPrincipal(text: string): string {
   const name = text.trim()
   return name === '' || name.includes(':') ? name : `User:${name}`

@@ -1,4 +1,4 @@
-/** The question of the page, as the user types it, and the sentence that answers it. */
+/** The input of the permission check, and the text of its result. */
 import {
   type AccessAnswer,
   AccessQuestion,
@@ -10,7 +10,7 @@ import {
 } from '#contract/acls'
 import { operationFor, toPrincipal } from './operations.ts'
 
-/** The texts of the fields. An empty host stands for any host. */
+/** The values of the form fields. An empty host means any host. */
 export type QuestionDraft = AccessQuestion
 
 export const EMPTY_QUESTION: QuestionDraft = {
@@ -32,7 +32,7 @@ export function toQuestion(draft: QuestionDraft): AccessQuestion | null {
   return parsed.success ? parsed.data : null
 }
 
-/** Returns the question that an ACL answers. */
+/** Returns a permission check that this ACL applies to. */
 export function questionOf({ principal, host, operation, resourceType, resourceName }: Acl): QuestionDraft {
   return {
     principal,

@@ -17,7 +17,7 @@ export interface Template {
   readonly id: 'producer' | 'transactional' | 'consumer' | 'streams' | 'connect'
   readonly label: string
   readonly fields: readonly TemplateField[]
-  /** Receives the texts of the fields by id. */
+  /** Receives the field values, keyed by field id. */
   readonly rulesFor: (textOf: (fieldId: string) => string) => readonly Rule[]
 }
 
@@ -102,8 +102,8 @@ export const TEMPLATES: readonly [Template, ...Template[]] = [
 ]
 
 /**
- * Returns a rule for each operation and each name. Names are separated by commas or spaces. A name that ends with `*`
- * stands for all names that begin with it.
+ * Returns a rule for each operation and each name. Names are separated by commas or spaces. A trailing `*` makes the
+ * name a prefix.
  */
 export function rules(
   operations: readonly Rule['operation'][],

@@ -6,7 +6,7 @@ import { StateDot } from '../../ui/badge.tsx'
 
 export interface ChangeLineProps {
   readonly preview: ChangePreview
-  /** At the left: a check box or the result. */
+  /** On the left: a check box or the result. */
   readonly mark: ReactNode
   /** The consequence, the result or the problem. */
   readonly note: string
@@ -14,7 +14,7 @@ export interface ChangeLineProps {
   readonly isMuted?: boolean
   /** A field in place of the values. */
   readonly editor?: ReactNode
-  /** Actions at the right. */
+  /** Actions on the right. */
   readonly children?: ReactNode
 }
 

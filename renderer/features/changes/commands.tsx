@@ -1,7 +1,7 @@
 import { CopyButton } from '../../ui/copy-button.tsx'
 import type { PlanLine } from './queries.ts'
 
-/** The commands of Kafka's tools that make the same changes. */
+/** The Kafka CLI commands that make the same changes. */
 export function Commands({ lines }: { readonly lines: readonly PlanLine[] }) {
   if (lines.length === 0) return null
   const text = lines.map(({ preview }) => preview.command).join('\n')

@@ -6,7 +6,7 @@ import { useConnectionId } from '../../domain/connection-context.tsx'
 import { connectionKey } from '../../domain/queries.ts'
 import { createStore } from '../../lib/create-store.ts'
 
-/** Identifies the application of changes among all mutations. */
+/** The mutation key for applying changes. */
 export const APPLY_KEY = ['changes', 'apply'] as const
 
 /** A staged change with its description. */
@@ -45,7 +45,7 @@ interface Applied {
 /** The staged change whose value is edited. */
 export const editedTargetStore = createStore<string | null>(null)
 
-/** The results of the last application, until the user closes them. */
+/** The results of the last Apply, until the user closes them. */
 export const appliedStore = createStore<Applied | null>(null)
 
 export function useApply() {

@@ -4,7 +4,7 @@ import { usePlan } from '../../domain/plan-context.tsx'
 import { useStore } from '../../lib/create-store.ts'
 import { APPLY_KEY, type AppliedLine, appliedStore } from './queries.ts'
 
-/** The results of the last application on this connection, or null. */
+/** The results of the last Apply on this connection, or null. */
 export function useAppliedLines(): readonly AppliedLine[] | null {
   const connectionId = useConnectionId()
   const applied = useStore(appliedStore)

@@ -145,7 +145,7 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
   )
 }
 
-/** The environment, the guard mode and the colour. */
+/** The environment, the protection mode and the colour. */
 function SafetyFields({ draft, onChange }: Pick<SecurityFieldsProps, 'draft' | 'onChange'>) {
   return (
     <>

@@ -12,7 +12,7 @@ describe('problemsOf', () => {
   })
 })
 
-it('keeps the values of the form that a pasted text does not contain', () => {
+it('keeps form values that the pasted text does not set', () => {
   const draft = { ...draftOf(null), name: 'Shop', bootstrapServers: 'a:1', secrets: { password: 'old' } }
   const pasted = { bootstrapServers: null, schemaRegistry: null, secrets: {}, unused: [] }
   const changed = withPasted(draft, { ...pasted, security: { protocol: 'SSL' } })

@@ -30,7 +30,7 @@ export function problemsOf(draft: ConnectionDraft): DraftProblems {
   return Object.fromEntries(entries.toReversed())
 }
 
-/** The security settings have a field each. */
+/** Maps a validation path to its form field. Each nested security setting has its own field. */
 function fieldOf([first, second]: readonly PropertyKey[]): string {
   return first === 'security' && second !== undefined ? String(second) : String(first)
 }

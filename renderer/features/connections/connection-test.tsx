@@ -89,7 +89,7 @@ function Step({ step, onUseAddress }: { readonly step: TestStep } & Pick<TestRes
   )
 }
 
-/** The steps that a test runs for each server. */
+/** These steps run once per server, so their rows show the address. */
 const NAMES_TARGET: ReadonlySet<TestStep['step']> = new Set(['resolve', 'advertised'])
 
 /** The address is editable, for example for the local end of a tunnel. */

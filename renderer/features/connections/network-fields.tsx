@@ -3,7 +3,7 @@ import { Button } from '../../ui/button.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { SecretField, type SecurityFieldsProps } from './security-fields.tsx'
 
-/** The schema registry, the proxy and replaced addresses. Rarely used fields are behind a button. */
+/** The schema registry, the proxy and address overrides. Rarely used fields are behind a button. */
 export function NetworkFields(props: SecurityFieldsProps) {
   const { draft, problems, onChange } = props
   const { schemaRegistry, security } = draft
@@ -65,7 +65,7 @@ export function NetworkFields(props: SecurityFieldsProps) {
   )
 }
 
-/** The addresses that replace advertised addresses. The connection test suggests them. */
+/** Overrides for advertised addresses. The connection test suggests them. */
 function AddressList({ draft, onChange }: SecurityFieldsProps) {
   const { security } = draft
   const entries = Object.entries(security.addresses)

@@ -24,7 +24,7 @@ export function PasteField({ onRead }: { readonly onRead: (settings: PastedSetti
         label="Paste any client configuration"
         value={text}
         onChange={(next) => {
-          // Typing changes one character. Only a pasted text is read immediately.
+          // Parse immediately only after a paste. Typing changes one character at a time.
           if (next.length > text.length + 1) read(next)
           else setText(next)
         }}
@@ -43,7 +43,7 @@ export function PasteField({ onRead }: { readonly onRead: (settings: PastedSetti
 }
 
 function PasteResult({ unused }: { readonly unused: readonly UnusedSetting[] }) {
-  // Settings of producers and consumers are expected, so only the others are listed.
+  // Unused producer and consumer settings are normal, so list only the other unused settings.
   const listed = unused.filter(({ reason }) => reason !== 'not needed for a connection')
   return (
     <>

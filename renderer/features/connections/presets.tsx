@@ -6,7 +6,7 @@ interface Preset {
   readonly security: Partial<ConnectionSecurity>
 }
 
-/** The usual settings of Kafka services. Source: the documentation of each service. */
+/** Default settings for managed Kafka services. Source: the documentation of each service. */
 const PRESETS: readonly Preset[] = [
   {
     name: 'Confluent Cloud',
@@ -40,7 +40,7 @@ const PRESETS: readonly Preset[] = [
   },
 ]
 
-/** Starts the form with the usual settings of a service. */
+/** Fills the form with the defaults of a managed service. */
 export function Presets({
   onSelect,
 }: {

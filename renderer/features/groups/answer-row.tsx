@@ -9,7 +9,7 @@ import { WhatIfButton } from './what-if-button.tsx'
 
 export interface AnswerRowProps {
   readonly detail: GroupDetail | undefined
-  /** The figures of the last sample; null until there is one. */
+  /** The statistics of the last sample; null until there is one. */
   readonly figures: GroupFigures | null
   /** The age of the oldest unread record in all partitions; null if it is unknown. */
   readonly age: LagAge | null

@@ -139,7 +139,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
   },
 ]
 
-/** Columns whose sort order needs the summaries of all groups until the groups have samples. */
+/** Sorting by these columns needs all group summaries until the first history sample exists. */
 const SAMPLED_COLUMNS: ReadonlySet<string> = new Set(['lag', 'members', 'topics'])
 
 /** Returns whether a sort order needs the summaries of all groups. */

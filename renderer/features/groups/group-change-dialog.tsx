@@ -7,7 +7,7 @@ import { assertAllChanged } from '../../domain/offsets-result.ts'
 import { groupQueries } from '../../domain/queries.ts'
 import { ConfirmDialog } from '../../ui/confirm-dialog.tsx'
 
-/** A change of one part of a group. */
+/** A change to a member or to the offsets of a group. */
 export type GroupChange =
   | { readonly kind: 'delete-offsets'; readonly topic: string }
   | {

@@ -13,7 +13,7 @@ const span = (fromMinute: number, toMinute: number, ...clientIds: string[]): Mem
 const textsOf = (...spans: MemberSpan[]) => groupEvents('billing', spans, []).map(({ text }) => text)
 
 describe('groupEvents', () => {
-  it('describes joined, left and replaced members and empty times, newest first', () => {
+  it('describes members that joined, left or were replaced, and empty periods, newest first', () => {
     const spans = [
       span(0, 10, 'a-1.0'),
       span(10, 20, 'a-1.0', 'a-1.0'),

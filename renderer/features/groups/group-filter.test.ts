@@ -59,7 +59,7 @@ describe('parseGroupFilter', () => {
     expect(parseGroupFilter('state:PreparingRebalance').test(rebalancing)).toBe(true)
   })
 
-  it('does not match a group whose figures are not loaded', () => {
+  it('does not match a group whose statistics are not loaded', () => {
     expect(parseGroupFilter('lag:<1000').test(row({}, null))).toBe(false)
     expect(parseGroupFilter('topic:orders').test(row({}, null))).toBe(false)
     expect(parseGroupFilter('lag:<1000').test(row({}, { lagRecords: null }))).toBe(false)

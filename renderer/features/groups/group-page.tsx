@@ -50,7 +50,7 @@ const TABS = [
 const NO_BROKERS: readonly number[] = []
 
 const WATCH_INTERVAL_MS = 1_000
-/** The page shows a warning if the figures are older than this. */
+/** The page shows a warning if the statistics are older than this. */
 const LATE_AFTER_MS = 5_000
 
 export function GroupPage() {

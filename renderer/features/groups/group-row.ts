@@ -2,12 +2,12 @@ import type { GroupListing, GroupSummary } from '#contract/groups'
 import type { GroupFigures } from '#contract/history'
 import { createObjectCache } from '../../lib/object-cache.ts'
 
-/** A row of the group list. The figures load later than the group id and the state. */
+/** A row of the group list. The statistics load later than the group id and the state. */
 export interface GroupRow {
   readonly group: GroupListing
   /** Loaded for visible rows. */
   readonly summary: GroupSummary | undefined
-  /** The figures of the last sample; undefined until the group has a sample. */
+  /** The statistics of the last sample; undefined until the group has a sample. */
   readonly sampled: GroupFigures | undefined
 }
 
@@ -16,7 +16,7 @@ export const keepGroupRow = createObjectCache<GroupRow>()
 
 export const groupRowKey = ({ group }: GroupRow): string => group.groupId
 
-/** Returns the sampled lag, which exists for all groups, so that the sort order matches the shown values. */
+/** Prefers the sampled lag, which exists for all groups, so that the sort order matches the displayed values. */
 export function lagOfRow({ summary, sampled }: GroupRow): number | null {
   return sampled?.lagRecords ?? summary?.lagRecords ?? null
 }

@@ -31,7 +31,7 @@ export function kindHint(kind: GroupListing['kind']): string {
   }
 }
 
-/** Returns a text such as `Stable, 2 members, range`. */
+/** Returns text such as `Stable, 2 members, range`. */
 export function stateSentence({
   state,
   members,
@@ -189,7 +189,7 @@ export function namedMembers(members: readonly GroupMember[]): ReadonlyMap<strin
   )
 }
 
-/** Returns the client id of all members. Returns null if there are several, or if there is only one member. */
+/** Returns the client id that all members share. Null if the ids differ, or if there is only one member. */
 export function commonClientId(members: readonly Pick<GroupMember, 'clientId'>[]): string | null {
   const [first] = members
   if (first === undefined || first.clientId === '' || members.length === 1) return null

@@ -9,7 +9,7 @@ export interface GroupsScopeProps {
   readonly shownCount: number
   readonly totalCount: number
   /**
-   * Number of groups with loaded figures. Null if the sort order and the filter do not need the figures of all
+   * Number of groups with loaded statistics. Null if the sort order and the filter do not need the statistics of all
    * groups.
    */
   readonly readCount: number | null

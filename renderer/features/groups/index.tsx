@@ -8,7 +8,7 @@ import { pageRoutes, routes } from '../../navigation/routes.ts'
 import { GroupPage } from './group-page.tsx'
 import { GroupsPage } from './groups-page.tsx'
 
-/** Consumer groups: the list, and the page of a group. */
+/** Consumer groups: the list, and the group page. */
 export const groupsFeature: Feature = {
   pages: [
     { route: pageRoutes.groups, component: GroupsPage, title: () => 'Consumer groups', icon: <Users /> },

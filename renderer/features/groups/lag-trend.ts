@@ -4,12 +4,12 @@ import type { GroupFigures, LagAge } from '#contract/history'
 import { secondsText } from '../../domain/lag-age-text.ts'
 import { formatRate } from '../../lib/format-bytes.ts'
 
-/** The trend is steady if the lag changes by less than this part of the write rate. */
+/** The lag is steady if it changes by less than this fraction of the produce rate. */
 const STEADY_RATIO = 0.05
 
 /**
- * Consumers commit at intervals, so even a consumer without delay has some lag. The trend is steady if the lag is less
- * than the records written in this time.
+ * A group keeps up if it is at most this many seconds behind. Consumers commit at intervals, so they always have some
+ * lag.
  */
 const COMMIT_INTERVAL_SECONDS = 10
 
@@ -28,7 +28,7 @@ export function unknownLagCount(partitions: readonly GroupPartition[]): number {
 
 export type Rates = Pick<GroupFigures, 'readPerSecond' | 'writtenPerSecond'>
 
-/** Returns for example `Caught up in about 2 m 40 s`. */
+/** Returns text such as `Caught up in about 2 m 40 s`. */
 export function trendText(
   { kind, lagRecords, members }: Pick<GroupDetail, 'kind' | 'lagRecords' | 'members'>,
   rates: Rates | null,

@@ -135,7 +135,7 @@ interface MemberLinesProps {
 }
 
 function MemberLines({ member, name, detail: { kind, partitions }, hasEpoch }: MemberLinesProps) {
-  // In a share group, several members read the same partition, so a member has no lag.
+  // In a share group, several members read the same partition, so there is no lag per member.
   const owned =
     kind === 'share' ? [] : partitions.filter(({ memberIds }) => memberIds.includes(member.memberId))
   const topics = markedTopics(member)

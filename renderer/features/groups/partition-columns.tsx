@@ -10,7 +10,7 @@ import { MemberName } from './member-name.tsx'
 import type { PartitionRow, Row } from './partition-rows.ts'
 import { RecordCount } from './record-count.tsx'
 
-/** The columns are not sortable, so that rows keep their position when the figures change. */
+/** The columns are not sortable, so that rows keep their position when the statistics change. */
 const columnsOf = (offsetText: GroupOffsetText, isShared: boolean): readonly Column<Row>[] => [
   {
     id: 'partition',

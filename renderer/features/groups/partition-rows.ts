@@ -47,10 +47,10 @@ export const rowKey = (row: Row): string =>
 
 export interface RowsInput {
   readonly detail: GroupDetail
-  /** By `partitionKey`. */
+  /** Keyed by `partitionKey`. */
   readonly ages: ReadonlyMap<string, LagAge>
   readonly collapsedTopics: ReadonlySet<string>
-  /** The previous rows. Unchanged rows are reused, so that they do not render again. */
+  /** The previous rows. Unchanged rows are reused, so that they do not re-render. */
   readonly previous: readonly Row[]
 }
 
@@ -105,7 +105,7 @@ export function partitionKey({ topic, partition }: Pick<GroupPartition, 'topic' 
   return `${topic}/${partition}`
 }
 
-/** The age of the last sample. It is outdated if the group has read all records since then. */
+/** The age of the oldest unread record at the last sample. It is outdated if the group has caught up since then. */
 function ageOf(partition: GroupPartition, ages: ReadonlyMap<string, LagAge>): LagAge | null {
   if (partition.lagRecords === 0) return { seconds: 0, isMinimum: false }
   return partition.lagRecords === null ? null : (ages.get(partitionKey(partition)) ?? null)

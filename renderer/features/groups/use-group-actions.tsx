@@ -25,12 +25,12 @@ export interface GroupActionTarget {
 
 export interface GroupActions {
   readonly listMenuOf: (group: GroupActionTarget) => readonly MenuEntry[]
-  /** Menu entries for the page of the group. They do not include Open. */
+  /** Menu entries for the group page. They do not include Open. */
   readonly pageMenuOf: (group: GroupActionTarget) => readonly MenuEntry[]
   readonly dialogs: ReactNode
 }
 
-/** Returns menu entries for a group. The group list and the page of a group use them. */
+/** Returns menu entries for a group. The group list and the group page use them. */
 export function useGroupActions(onDeleted?: () => void): GroupActions {
   const [cloned, setCloned] = useState<Pick<GroupActionTarget, 'groupId' | 'topics'> | null>(null)
   const [deleted, setDeleted] = useState<Pick<GroupActionTarget, 'groupId' | 'kind'> | null>(null)

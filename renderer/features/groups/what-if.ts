@@ -1,7 +1,7 @@
 /** Estimates how long a group needs to catch up under other conditions. */
 import type { GroupPoint } from '#contract/history'
 
-/** A group with more lag than the records of this time reads as fast as it can. */
+/** A group that is more than this many seconds behind is assumed to read at full speed. */
 const BACKLOG_SECONDS = 30
 
 /**
@@ -29,7 +29,7 @@ export interface CatchUpInput {
 
 export interface Conditions {
   readonly memberCount: number
-  /** The group first reads nothing for this time. */
+  /** Duration of a simulated consumer outage before the group starts to catch up. */
   readonly outageSeconds: number
 }
 

@@ -12,7 +12,7 @@ import { RecordsLine } from './records-line.tsx'
 const LANE_HEIGHT = 6
 const LINE_HEIGHT = 2
 
-/** With more lanes than `MAX_HIGH_LANES`, the lanes are lower, so that the moments below stay visible. */
+/** The lane height if there are more than `MAX_HIGH_LANES` lanes. It keeps the timeline below visible. */
 const LOW_LANE_HEIGHT = 4
 const MAX_HIGH_LANES = 24
 
@@ -27,7 +27,7 @@ const LABEL_PART = 0.07
 export interface FailurePictureProps {
   readonly failure: Failure
   readonly moments: readonly Moment[]
-  /** The marked moment, or null. */
+  /** The id of the highlighted timeline entry, or null. */
   readonly markedId: number | null
   readonly onMark: (id: number | null) => void
   readonly nowMs: number
@@ -46,7 +46,7 @@ function gapOfFailure(failure: Pick<Failure, 'cause' | 'longestMs'>, nowMs: numb
 
 /**
  * Shows each partition that lost its leader as a lane. The colour of the line is the leader. The red area is the time
- * without a leader. The list of the moments has the same information as text.
+ * without a leader. The timeline shows the same information as text.
  */
 export function FailurePicture(props: FailurePictureProps) {
   const { failure, moments, markedId, onMark, nowMs, traffic } = props
@@ -201,7 +201,7 @@ function gapOf(spans: readonly LaneSpan[], partOf: (timeMs: number) => number) {
   return { from: partOf(sinceMs), to: typeof untilMs === 'number' ? partOf(untilMs) : 1 }
 }
 
-/** Returns the row with the most lanes, which shows the text. Returns undefined if this row is too low for the text. */
+/** Returns the row with the most lanes, which gets the label. Undefined if the label does not fit. */
 function largestOf(rows: readonly PictureRow[]): PictureRow | undefined {
   const [largest] = rows.toSorted((left, right) => right.lanes.length - left.lanes.length)
   return largest !== undefined && largest.lanes.length > 2 ? largest : undefined

@@ -15,10 +15,10 @@ import { waitingText } from './traffic-text.ts'
 import { useMinInSync } from './use-min-in-sync.ts'
 import { useTraffic } from './use-traffic.ts'
 
-/** The picture grows at this interval while partitions have no leader. */
+/** The chart refreshes at this interval while partitions have no leader. */
 const TICK_MS = 250
 
-/** Maximum number of moments. The tab with all events lists every event. */
+/** Maximum number of timeline entries. The events tab lists every event. */
 const MAX_MOMENTS = 50
 
 export interface FailureViewProps {
@@ -27,7 +27,7 @@ export interface FailureViewProps {
   readonly nodes: readonly LocalNode[]
 }
 
-/** Explains the latest failure: one sentence, a picture of the partitions, and the moments. */
+/** Explains the latest failure: one sentence, a chart of the partitions, and a timeline. */
 export function FailureView({ failure, map, nodes }: FailureViewProps) {
   const [markedId, setMarkedId] = useState<number | null>(null)
   const now = useNow((failure?.openCount ?? 0) > 0)

@@ -3,7 +3,7 @@ import type { ClusterEvent, ClusterMap } from '#contract/cluster-map'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { plural } from '../../lib/format-number.ts'
 
-/** Events belong to a failure until its node has been running again for this time. */
+/** Events count as part of a failure until this long after the node has restarted. */
 const AFTER_RECOVERY_MS = 60_000
 
 /** If several nodes stop within this time, the user has stopped the cluster. */
@@ -34,14 +34,14 @@ export interface Lane {
 
 export interface Failure {
   readonly cause: FailureCause
-  /** The events from the cause on, oldest first. */
+  /** The event that caused the failure and the events after it, oldest first. */
   readonly events: readonly ClusterEvent[]
   readonly lanes: readonly Lane[]
   /** True after the node has started again. */
   readonly isOver: boolean
   /** Number of partitions that still have no leader. */
   readonly openCount: number
-  /** The longest time without a leader that has ended. */
+  /** The longest leaderless period among the partitions that have recovered. */
   readonly longestMs: number
 }
 
@@ -91,7 +91,7 @@ export function leadersBefore(
   for (const { what } of failure.events) {
     if (what.kind !== 'leader') continue
     const key = `${what.topic}/${what.partition}`
-    // Moves the partition from the leader of each event back to the leader before the event.
+    // Reverts each leader change in the counts.
     add(what.to, -1)
     add(what.from, 1)
     seen.add(key)

@@ -13,13 +13,16 @@ export interface MomentListProps {
   readonly moments: readonly Moment[]
   /** Time of the failure. */
   readonly startMs: number
-  /** The marked moment, or null. */
+  /** The id of the highlighted entry, or null. */
   readonly markedId: number | null
   readonly onMark: (id: number | null) => void
   readonly next: NextFailure | null
 }
 
-/** The moments of a failure, oldest first. Each moment opens to its partitions. The last line is the current state. */
+/**
+ * The timeline of a failure, oldest first. Expand an entry to see the affected partitions. The last line is the current
+ * state.
+ */
 export function MomentList({ moments, startMs, markedId, onMark, next }: MomentListProps) {
   return (
     <ol className="moments" aria-label="Events of the failure">

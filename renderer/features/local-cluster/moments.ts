@@ -1,9 +1,9 @@
-/** Groups the events of a failure into moments: the changes that happened at the same time. */
+/** Groups simultaneous events of a failure into timeline entries. */
 import type { ClusterChange, ClusterEvent } from '#contract/cluster-map'
 import { plural } from '../../lib/format-number.ts'
 import type { StateTone } from '../../ui/badge.tsx'
 
-/** Events within this time belong to the same moment. The cluster is checked every 100 ms after a failure. */
+/** Events within this time belong to the same entry. The cluster is checked every 100 ms after a failure. */
 const SAME_MOMENT_MS = 50
 
 /** A text with broker ids. The page shows the ids as chips. */
@@ -32,7 +32,7 @@ export interface Moment {
 
 type Change<Kind extends ClusterChange['kind']> = Extract<ClusterChange, { readonly kind: Kind }>
 
-/** Returns the moments, oldest first. `nodeNameOf` returns for example `Broker 3`. */
+/** Returns the timeline entries, oldest first. `nodeNameOf` returns for example `Broker 3`. */
 export function momentsOf(
   events: readonly ClusterEvent[],
   nodeNameOf: (nodeId: number) => string,
@@ -46,7 +46,8 @@ function groupEvents(events: readonly ClusterEvent[]): readonly (readonly Cluste
     const group = groups.at(-1)
     const last = group?.at(-1)
     const isSameTime = last !== undefined && event.timeMs - last.timeMs <= SAME_MOMENT_MS
-    // Nodes have their own moments. ISR changes in the same direction are one moment, even if they take longer.
+    // Each node event gets its own entry. Consecutive ISR shrinks, or expansions, share an entry even if they are
+    // further apart.
     const isJoined =
       group !== undefined &&
       ((isSameTime && last?.what.kind !== 'node' && event.what.kind !== 'node') ||
@@ -75,7 +76,7 @@ const NODE_TONES: Readonly<Record<Change<'node'>['change'], StateTone>> = {
 interface Part {
   readonly tone: StateTone
   readonly title: string
-  /** The text if another part has the title. */
+  /** The text to use if this part is not the title of the entry. */
   readonly text: TextWithBrokers
   readonly detail?: TextWithBrokers
   readonly isMajor?: boolean

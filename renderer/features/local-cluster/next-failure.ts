@@ -14,7 +14,7 @@ interface Effect {
   readonly brokerId: number
   /** Partitions that lose their last in-sync replica. */
   readonly leaderlessCount: number
-  /** Partitions that accept writes with `acks=all` only until the failure. */
+  /** Partitions that would reject writes with `acks=all` after the failure. */
   readonly blockedCount: number
   readonly minInSync: number
 }

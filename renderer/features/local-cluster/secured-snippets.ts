@@ -1,4 +1,7 @@
-/** Client settings for a secured local cluster. The clients read the password, because the page never receives it. */
+/**
+ * Client settings for a secured local cluster. The clients load the password themselves, because the page never
+ * receives it.
+ */
 import { shellCommand } from '#contract/shell-command'
 import type { SnippetLanguage } from './snippets.ts'
 

@@ -3,7 +3,7 @@ import type { Command, CommandContext, Feature } from '../../navigation/feature.
 import { routes } from '../../navigation/routes.ts'
 import { MessagesTab } from './messages-tab.tsx'
 
-/** The message browser and the producer, in the Messages tab of a topic. */
+/** The message browser and the Produce panel, in the Messages tab of a topic. */
 export const messagesFeature: Feature = { pages: [], MessagesTab, useCommands }
 
 function useCommands({ connectionId, openPage }: CommandContext): readonly Command[] {

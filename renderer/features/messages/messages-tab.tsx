@@ -32,14 +32,14 @@ import './messages.css'
 
 const Search = z.object({ produce: z.boolean().catch(false) })
 
-/** The message browser of a topic, with the producer below it. */
+/** The message browser of a topic, with the Produce panel below it. */
 export function MessagesTab(props: MessagesTabProps) {
   const { topic, partitionCount } = props
   const [{ produce }, setSearch] = useSearchState(Search)
   const messages = useMessages(props)
   const { view, scan, refresh, change } = messages
   const [active, setActive] = usePageState<RecordPreview | null>(`messages.record${useMaskingKey()}`, null)
-  // Another filter or range removes the row of the sent record.
+  // Changing the filter or range removes the row of the sent record.
   const [justSent, setJustSent] = useState<{
     readonly row: RecordPreview
     readonly view: MessagesView
@@ -240,7 +240,7 @@ function useStopKey({ scan }: Messages): void {
   }, [stop])
 }
 
-/** Another filter or range returns other records, so the old scroll position has no meaning. */
+/** A new filter or range returns different records, so reset the scroll position. */
 function useScrollToTop(view: MessagesView, grid: React.RefObject<DataTableHandle | null>): void {
   const shown = useRef(view)
   useEffect(() => {
@@ -260,8 +260,8 @@ function useSpeed({ scan }: Messages): void {
 }
 
 /**
- * In small windows, only one panel fits below the records: the inspector or the composer. The panel that was opened last
- * replaces the other one. Returns false while the composer uses this space.
+ * In small windows, only one panel fits below the records: the inspector or the Produce panel. The panel that was
+ * opened last replaces the other one. Returns false while the Produce panel uses this space.
  */
 function useOnePanelBelow(isComposerOpen: boolean, closeComposer: () => void): boolean {
   const isBelow = useIsInspectorBelow()

@@ -21,7 +21,7 @@ export interface RecordGridProps extends NoRecordsProps {
   readonly columns: FieldColumns
   readonly menu: RecordMenuActions
   readonly gridRef: Ref<DataTableHandle>
-  /** The last record that was sent from the composer. It is the first row until the scan has found it. */
+  /** The last record that was sent from the Produce panel. It is the first row until the scan has found it. */
   readonly justSent: RecordPreview | null
   readonly active: RecordPreview | null
   readonly onActive: (row: RecordPreview | null) => void
@@ -36,7 +36,7 @@ export function RecordGrid(props: RecordGridProps) {
   const isBusy = state === 'running' || state === 'idle'
   const hasFailed = state === 'failed'
   const shown = scan.staleRows.length > 0 && (isBusy || hasFailed) ? scan.staleRows : model.rows
-  // The earlier records are dimmed, because they are not the result of the invalid condition.
+  // Dims the previous results while the filter is invalid.
   const isInvalid = hasFailed && scan.error?.code === 'invalid-input'
   const held = useHeldRows(shown, { isLive, total: model.matchedRecords })
   const { hold, release } = held
@@ -138,7 +138,9 @@ function isInBody(target: EventTarget): boolean {
 
 const asText = (stored: unknown) => (typeof stored === 'string' ? stored : null)
 
-/** Restores the selected record of the tab, also after a restart. Returns the key of the row that is active at first. */
+/**
+ * Restores the selected record of the tab, even after a restart. Returns the key of the row that is active at first.
+ */
 function useStoredRecord(
   rows: readonly RecordPreview[],
   { active, onActive }: Pick<RecordGridProps, 'active' | 'onActive'>,

@@ -1,10 +1,10 @@
-/** Describes the searches of the filter field: the short search, and the search of the whole range with its effort. */
+/** Labels for the two search options: the newest records only, or the whole range with its estimated cost. */
 import type { SearchTexts } from '../../domain/record-filter/suggestion-list.tsx'
 import { formatBytes } from '../../lib/format-bytes.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { plural } from '../../lib/format-number.ts'
 
-/** The estimated effort of a search in the whole range. Unknown values are null. */
+/** The estimated cost of a search in the whole range. Unknown values are null. */
 export interface SearchCost {
   readonly records: number | null
   readonly bytes: number | null

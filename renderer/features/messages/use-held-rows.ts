@@ -11,8 +11,8 @@ export interface HeldRows {
 }
 
 /**
- * Stops the list of a live tail while the user reads it. @param total number of rows since the start, including dropped
- * rows.
+ * Freezes the list of a live tail while the user reads it.
+ * @param total number of rows since the start, including dropped rows.
  */
 export function useHeldRows(
   rows: readonly RecordPreview[],
@@ -22,7 +22,7 @@ export function useHeldRows(
     readonly rows: readonly RecordPreview[]
     readonly total: number
   } | null>(null)
-  // A total that decreases belongs to another scan.
+  // A lower total means that a new scan has started.
   const current = isLive && held !== null && total >= held.total ? held : null
   return {
     rows: current?.rows ?? rows,

@@ -70,7 +70,7 @@ export function useMessages({ topic, partitionCount, endOffsetSum }: MessagesTab
         // After Stop, a new condition searches the stored records.
         const isStopped = view.isLive && scanState === 'ended'
         setView({ ...view, ...(isStopped ? { isLive: false } : {}), ...change })
-        keepTabOpen(path) // another topic must not replace a tab with a filter
+        keepTabOpen(path) // keep a filtered tab open when the user opens another topic
       },
       [view, setView, path, scanState],
     ),
@@ -95,7 +95,7 @@ function useFirstRecords({ state, model, input }: Scan, endOffsetSum: number, re
   }, [isEmpty, endOffsetSum, refresh])
 }
 
-/** Opens the view of a link and removes the parameters from the address. Returns true until this is done. */
+/** Opens the view of a link and removes the parameters from the URL. Returns true until this is done. */
 function useLink(setView: (view: MessagesView) => void): boolean {
   const [link, setLink] = useSearchState(MessagesLink)
   const linked = useMemo(() => viewOfLink(link), [link])

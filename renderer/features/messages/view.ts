@@ -12,10 +12,7 @@ export const MessagesView = z.object({
   /** A JavaScript condition; empty for none. */
   predicate: z.string().max(20_000),
   range: Range,
-  /**
-   * The part of the range that a search reads. `newest` limits the number of records, starting with the first in
-   * `order`. `all` has no limit.
-   */
+  /** `newest` scans only the first N records in the selected sort order. `all` scans the whole range. */
   scope: z.enum(['newest', 'all']),
   isLive: z.boolean(),
   order: z.enum(['newest', 'oldest']),

@@ -9,7 +9,7 @@ export interface Board {
   readonly range: TimeRange
   /** Changes when the charts must load again. */
   readonly refreshedAtMs: number
-  /** The compared range is this much earlier. 0 without a comparison. */
+  /** How far the comparison range is shifted into the past. 0 without a comparison. */
   readonly compareMs: number
   readonly timeZone: TimeZone
   readonly status: MetricsStatus | undefined
@@ -28,7 +28,7 @@ export function percentOf(timeMs: number, { fromMs, toMs }: TimeRange): number {
   return Math.max(0, Math.min(100, (100 * (timeMs - fromMs)) / (toMs - fromMs)))
 }
 
-/** The time with seconds. It has the date if it is more than 12 hours away. */
+/** Formats a time with seconds. Includes the date if the time is more than 12 hours away. */
 export function formatMoment(timeMs: number, zone: TimeZone): string {
   return (Math.abs(nowMs() - timeMs) > 12 * 3_600_000 ? formatDateTime : formatTimeOfDay)(
     timeMs,
@@ -36,7 +36,7 @@ export function formatMoment(timeMs: number, zone: TimeZone): string {
   ).replace(/\.\d+$/, '')
 }
 
-/** The name of a node for the user. */
+/** The display name of a node. */
 export function nodeLabel(node: string): string {
   return node.replace(/^\d+$/, 'Broker $&').replace(/^controller /, 'Controller ')
 }

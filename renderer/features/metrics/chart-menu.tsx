@@ -22,7 +22,7 @@ interface ChartMenuProps {
   readonly plot: RefObject<HTMLElement | null>
 }
 
-/** The name of a chart, which opens its actions. */
+/** The chart title, which opens the chart's menu. */
 export function ChartMenu({ chart, board, data, rule, plot }: ChartMenuProps) {
   const [isTableOpen, setIsTableOpen] = useState(false)
   const { definition, item } = chart

@@ -21,7 +21,7 @@ export function ChartPlot({ chart, board, data, rule }: ChartPlotProps) {
     definition: { unit, combine },
   } = chart
   const { timeZone } = board
-  // When the range moves with a new sample, the plot waits for its data, so that it renders only once.
+  // Keep the previous range until the data for the new range arrives. This avoids a second render.
   const hasSameSpan = board.range.toMs - board.range.fromMs === data.range.toMs - data.range.fromMs
   const range = hasSameSpan ? data.range : board.range
   const top = axisTop(
@@ -76,7 +76,7 @@ function splitAtZero(line: ChartData['series'][number]): ChartData['series'] {
   ]
 }
 
-/** Dragging the label opens the rule with the new threshold. The menu of the chart does the same for the keyboard. */
+/** Dragging the label opens the alert rule with the new threshold. Keyboard users use the chart's menu. */
 function Threshold({
   chart,
   board,

@@ -20,7 +20,7 @@ interface ChartRowProps {
 
 const COMBINED = { sum: 'total', max: 'highest', min: 'lowest' } as const
 
-/** One chart: its name, current value and meaning at the left, and its lines at the right. */
+/** One chart: its name, current value and meaning on the left, and its lines on the right. */
 export function ChartRow({ chart, board, crosshair }: ChartRowProps) {
   const { data, error, isPlaceholderData } = useChartData(chart, board)
   const plot = useRef<HTMLDivElement>(null)

@@ -8,7 +8,7 @@ import { ChartRow } from './chart-row.tsx'
 import type { Chart } from './dashboards.ts'
 import { TimeHeader } from './time-header.tsx'
 
-/** A shorter drag is a click. The value is a part of the axis. */
+/** Minimum drag distance, as a fraction of the axis. A shorter drag counts as a click. */
 const MIN_DRAG = 0.01
 
 /** Charts below one time axis, with one crosshair. The user drags to zoom, or to compare while holding Alt. */

@@ -8,7 +8,7 @@ export interface Chart {
   readonly title: string
   /** What the chart means, and what is healthy. */
   readonly text: string
-  /** Of the first query. All queries of a chart have the same unit. */
+  /** The metric of the first query. All queries of a chart have the same unit. */
   readonly definition: MetricDefinition
   readonly queries: readonly (MetricQuery & { readonly label?: string })[]
   /** True if every value above zero is a problem. */
@@ -57,7 +57,7 @@ function several(title: string, lines: readonly [Line, ...Line[]], text: string)
   }
 }
 
-/** Metrics with a series for each topic, group or API. */
+/** Returns the item label for a metric that has one series per topic, group or API. */
 export function itemLabelOf({ source, prometheus }: MetricDefinition): string | undefined {
   const labels: Readonly<Record<string, string>> = { topic: 'Topic', consumergroup: 'Group', request: 'API' }
   return labels[source?.itemKey ?? prometheus?.itemKey ?? '']

@@ -1,4 +1,4 @@
-/** Files for other programs. */
+/** Exports charts as CSV and as Grafana dashboards. */
 import type { AppClient } from '#contract'
 import type { MetricUnit } from '#contract/metric-catalog'
 import type { TimeSeries } from '../../ui/charts/time-series.ts'

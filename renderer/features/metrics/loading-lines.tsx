@@ -1,6 +1,6 @@
 import { Skeleton } from '../../ui/skeleton.tsx'
 
-/** The placeholder of a list that loads. */
+/** A placeholder while a list loads. */
 export function LoadingLines() {
   return (
     <div className="metric-loading" role="status" aria-label="Loading">

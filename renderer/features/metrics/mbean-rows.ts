@@ -23,7 +23,7 @@ export function mbeanTree(names: readonly string[]): TreeNode {
     const colon = name.indexOf(':')
     const pairs: readonly string[] = name.slice(colon + 1).match(/(?:"(?:[^"\\]|\\.)*"|[^,])+/g) ?? []
     const valueOf = (key: string) => pairs.find((pair) => pair.startsWith(key))?.slice(key.length) ?? ''
-    // In reverse order, the topic is before the partition, and the request is before the error.
+    // Reversing the properties puts `topic` before `partition`, and `request` before `error`.
     const others = pairs
       .filter((pair) => !/^(type|name)=/.test(pair))
       .reverse()

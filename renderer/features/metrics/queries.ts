@@ -5,7 +5,7 @@ import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 
-/** The status shows when a new sample exists. Charts load only then. */
+/** Polling the status detects new samples. Charts reload only after a new sample. */
 const STATUS_INTERVAL_MS = 2_000
 
 interface Call {
@@ -64,7 +64,7 @@ export function useAction(onDone?: () => void) {
   const queries = useQueryClient()
   return useMutation({
     mutationFn: (action: (call: Call) => Promise<unknown>) => action({ client, connectionId }),
-    gcTime: 0, // an action can contain a password
+    gcTime: 0, // do not cache the action, because it can contain a password
     onSuccess: async () => {
       for (const name of ['status', 'alerts'])
         await queries.invalidateQueries({ queryKey: ['metrics', name] })

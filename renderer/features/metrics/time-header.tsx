@@ -6,12 +6,12 @@ import { timeTicks } from '../../ui/charts/axis.ts'
 import type { CrosshairStore } from '../../ui/charts/crosshair.tsx'
 import { type Board, formatMoment, percentOf } from './board.ts'
 
-/** The width of the text of an event is estimated from its length. Events whose texts would overlap share one text. */
+/** Estimated width of one character of an event label. Events whose labels would overlap share one label. */
 const CHAR_PX = 6
 const LABEL_MARGIN_PX = 28
 const MAX_LABEL_PX = 180
 
-/** The events and the time axis. The axis moves the crosshair with the keyboard. */
+/** The events and the time axis. While the axis has the focus, the arrow keys move the crosshair. */
 export function TimeHeader({
   board,
   crosshair,
@@ -110,13 +110,13 @@ const EventLabels = memo(function EventLabels({ board }: { readonly board: Board
 interface EventGroup {
   readonly main: MetricEvent
   readonly all: MetricEvent[]
-  /** The side of the marker that has the text. */
+  /** The side of the marker on which the label appears. */
   readonly side: string
   readonly leftPx: number
   readonly rightPx: number
 }
 
-/** Failures get a text first, then recoveries, then other events. */
+/** Labels go to failures first, then to recoveries, then to other events. */
 function groupEvents({ events, range }: Board, widthPx: number): readonly EventGroup[] {
   const groups: EventGroup[] = []
   for (const event of ['bad', 'good', 'neutral'].flatMap((wanted) =>

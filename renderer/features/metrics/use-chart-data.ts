@@ -69,7 +69,10 @@ export function useChartData(chart: Chart, { range, refreshedAtMs, compareMs }: 
   )
 }
 
-/** The colours for a line, best first. The name of a topic or group selects its colour, so it is usually the same in all charts. */
+/**
+ * Returns the candidate colours for a line, preferred first. The colour depends on the topic or group name, so it is
+ * usually the same in all charts.
+ */
 function colorsFor(name: string, by: string | undefined): readonly string[] {
   if (by !== 'item') return [...(by === 'node' ? [] : ['--accent']), '--text-muted', ...CATEGORIES.slice(3)]
   const hash = name.split('').reduce((sum, char) => (sum * 31 + char.charCodeAt(0)) % 65_521, 0)

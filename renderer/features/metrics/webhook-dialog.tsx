@@ -6,7 +6,7 @@ import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { useAction } from './queries.ts'
 
-/** Sets or removes the webhook. `host` belongs to the saved webhook. */
+/** Sets or removes the webhook. `host` is the host of the saved webhook. */
 export function WebhookDialog({
   host,
   onClose,

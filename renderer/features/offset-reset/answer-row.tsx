@@ -10,7 +10,7 @@ export interface AnswerRowProps {
   /** Estimated time until the group has no lag; null if it is unknown. */
   readonly catchUpMs: number | null
   readonly notices: readonly string[]
-  /** True while the figures belong to the previous plan. */
+  /** True while the statistics belong to the previous plan. */
   readonly isOutdated: boolean
 }
 

@@ -1,4 +1,4 @@
-/** The time axis above the lanes, with the flag that moves all selected partitions. */
+/** The time axis above the lanes, with a draggable marker (the flag) that moves all selected partitions. */
 import type { KeyboardEvent, PointerEvent, Ref } from 'react'
 import type { MemberSegment } from '../../domain/member-segments.ts'
 import { MembersBand } from '../../domain/members-band.tsx'

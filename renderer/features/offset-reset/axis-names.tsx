@@ -18,7 +18,7 @@ const MIN_NAMES_PX = 118
 const MIN_EFFECT_PX = 270
 const MIN_EARLIEST_PX = 110
 
-/** Names the marks, directly above the lanes. */
+/** Labels the markers for the committed and new offsets, directly above the lanes. */
 export function AxisNames({ axis, earliestMs, flagMs, committedMs, isApplied }: AxisNamesProps) {
   const { timeZone } = useSettings().settings
   const newMs = flagMs === null ? null : Math.min(axis.toMs, Math.max(flagMs, earliestMs))

@@ -12,7 +12,7 @@ export interface CommandBarProps {
 
 const FILE_NAME = 'offsets.csv'
 
-/** The command of Kafka's tools that makes the same change. */
+/** The Kafka CLI command that makes the same change. */
 export function CommandBar({ command, file }: CommandBarProps) {
   if (command === null)
     return (

@@ -1,7 +1,7 @@
 import { createContext, type ReactNode, useContext, useEffect, useState } from 'react'
 import { TextField } from '../../ui/text-field.tsx'
 
-/** Receives the problem of the field. The plan still has the previous value, so the page must not apply it. */
+/** Receives the field's validation error. While there is one, the plan is outdated and must not be applied. */
 export const FieldProblemContext = createContext<(problem: string | null) => void>(() => {})
 
 export interface CommitFieldProps {
@@ -43,7 +43,7 @@ export function CommitField({ label, text, placeholder, onCommit, unit, width }:
         onKeyDown={(event) => {
           if (event.key === 'Enter') commit()
           if (event.key !== 'Escape' || typed === null) return
-          event.stopPropagation() // Escape also leaves the page.
+          event.stopPropagation() // Otherwise Escape would also close the page.
           setTyped(null)
           setProblem(null)
         }}

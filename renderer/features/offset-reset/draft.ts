@@ -40,7 +40,7 @@ export const ResetDraft = z.object({
   snapshotId: z.string().nullable(),
   /** Offsets from a file. They have priority over `snapshotId`. */
   file: z.object({ name: z.string(), offsets: z.array(PartitionOffset) }).nullable(),
-  /** The conditions of the first record that the group reads. */
+  /** The group restarts at the first record that matches these conditions. */
   match: z.object({
     conditions: z.array(Condition),
     isCaseSensitive: z.boolean(),
@@ -50,7 +50,7 @@ export const ResetDraft = z.object({
   topics: z.array(z.string()),
   /** Null selects all partitions. */
   selected: z.array(z.object({ topic: z.string(), partition: PartitionIndex })).nullable(),
-  /** Partitions with an offset of their own. */
+  /** Partitions whose offset the user has set manually. */
   moved: z.array(PartitionOffset),
 })
 export type ResetDraft = z.infer<typeof ResetDraft>
@@ -180,7 +180,7 @@ export function startText(draft: ResetDraft, timeZone: TimeZone, nowMs: number):
   }
 }
 
-/** The value that a strategy still needs, as a request to the user. */
+/** A prompt for the value that the strategy still needs. */
 export function missingValueText({ strategy }: Pick<ResetDraft, 'strategy'>): string {
   switch (strategy) {
     case 'shift':

@@ -28,7 +28,7 @@ describe('offsetAt', () => {
 })
 
 describe('timeAtOffset', () => {
-  it('returns a time whose offset is the same', () => {
+  it('returns a time that maps back to the same offset', () => {
     for (let offset = 100; offset <= 130; offset += 1)
       expect(offsetAt(lane, timeAtOffset(lane, offset))).toBe(offset)
   })

@@ -1,11 +1,11 @@
-/** Converts between the offsets and the times of a partition, and draws its records per time. */
+/** Converts between the offsets and the times of a partition, and draws its record rate. */
 import type { AppClient } from '#contract'
 import type { TimeAxis, TimeWindow } from './time-axis.ts'
 import { positionOf } from './time-axis.ts'
 
 type LanesOutput = Awaited<ReturnType<AppClient['offsets']['lanes']>>
 
-/** Offsets of a partition at evenly spaced times of a window. */
+/** The timeline of one partition: its offsets at evenly spaced times. */
 export interface Lane extends TimeWindow {
   readonly startOffset: number
   readonly endOffset: number
@@ -58,7 +58,7 @@ export function perMinuteAt(lane: Lane, timeMs: number): number {
 
 export interface StepsBox {
   readonly heightPx: number
-  /** The rate that has the full height. */
+  /** The rate that is drawn at full height. */
   readonly maxPerMinute: number
   /** Only this part is drawn. */
   readonly fromMs: number

@@ -60,7 +60,7 @@ export function LanesPanel(props: LanesPanelProps) {
     },
     scrollPaddingStart: HEADER_HEIGHT_PX,
     overscan: OVERSCAN_ROWS,
-    // The active row keeps the focus outside the visible part.
+    // Keep rendering the active row when it scrolls out of view, so that it keeps the focus.
     rangeExtractor: (range) => {
       const indexes = defaultRangeExtractor(range)
       return activeIndex < 0 || indexes.includes(activeIndex)

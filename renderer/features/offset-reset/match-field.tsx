@@ -17,7 +17,7 @@ export interface MatchFieldProps {
   readonly onChange: (draft: ResetDraft) => void
 }
 
-/** The conditions of the first record that the group reads. They have the syntax of the messages page. */
+/** The filter that selects the first record to read. It uses the syntax of the message browser. */
 export function MatchField({ draft, onChange }: MatchFieldProps) {
   const queries = useQueryClient()
   const connectionId = useConnectionId()

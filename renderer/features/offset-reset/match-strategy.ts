@@ -3,7 +3,7 @@ import type { ResetStrategy } from '#contract/offsets'
 import { type Condition, filterOf } from '../../domain/record-filter/condition.ts'
 import type { TimeZone } from '../../lib/format-time.ts'
 
-/** Times such as `2 h ago` are converted with this time. */
+/** Relative times such as `2 h ago` are resolved against this context. */
 export interface MatchContext {
   readonly timeZone: TimeZone
   readonly nowMs: number

@@ -35,7 +35,7 @@ export function OffsetInput({ label, value, tabIndex, onCommit }: OffsetInputPro
       onKeyDown={(event) => {
         if (event.key === 'Enter') commit()
         if (event.key !== 'Escape') return
-        event.stopPropagation() // Escape also leaves the page.
+        event.stopPropagation() // Otherwise Escape would also close the page.
         setTyped(null)
         event.currentTarget.closest('[role="row"]')?.querySelector<HTMLElement>('[role="slider"]')?.focus()
       }}

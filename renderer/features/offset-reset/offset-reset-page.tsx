@@ -39,7 +39,7 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
   const planned = isApplied ? withResult(applied.planned, applied.result) : query.plan?.partitions
   const leave = () => openPage(routes.group(connectionId, groupId))
   const change = (next: ResetDraft) => {
-    // The change that waits for an empty group still has the previous plan.
+    // The scheduled reset still uses the previous plan.
     if (reset.waitingFor !== null) reset.stopWaiting()
     reset.dismiss()
     setDraft(next)
@@ -102,7 +102,7 @@ function useDraft(groupId: string): readonly [ResetDraft, (draft: ResetDraft) =>
     keepTabOpen(path)
     setDraft(next)
   }
-  // A link with a time changes the draft once. The time is then removed from the address.
+  // A link with a time changes the draft once. The time is then removed from the URL.
   const { at } = ResetSearch.parse(search)
   useEffect(() => {
     if (at === null) return

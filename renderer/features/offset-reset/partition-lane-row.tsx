@@ -38,7 +38,7 @@ export interface PartitionLaneRowProps extends LaneMarks {
   readonly actions: LaneActions
 }
 
-/** A partition: its lane at the left, its plan at the right. */
+/** A partition: its lane on the left, its plan on the right. */
 export const PartitionLaneRow = memo(function PartitionLaneRow(props: PartitionLaneRowProps) {
   const { planned, isSelected, isActive, isApplied, actions } = props
   const { topic, partition, committedOffset, newOffset, readAgainCount, skippedCount } = planned

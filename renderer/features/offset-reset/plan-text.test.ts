@@ -106,7 +106,7 @@ describe('draft', () => {
     expect(selectPartitions(without, partitions, { ids: partitions, isSelected: true }).selected).toBeNull()
   })
 
-  it('has at most one own offset for a partition', () => {
+  it('keeps at most one manual offset per partition', () => {
     const moved = moveOne(
       moveOne(draft, { topic: 'orders', partition: 0 }, 3),
       { topic: 'orders', partition: 0 },

@@ -65,7 +65,7 @@ export function PlanView(props: PlanViewProps) {
     () =>
       planRows(partitions, {
         isSelected,
-        // In a low window, topics that do not change need one line.
+        // In a short window, unchanged topics collapse to one line.
         isFolded: (topic, selectedCount) => folded[topic] ?? (!isTall && selectedCount === 0),
       }),
     [partitions, isSelected, folded, isTall],

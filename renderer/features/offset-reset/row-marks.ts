@@ -11,7 +11,7 @@ export interface MarkInput {
   readonly isApplied: boolean
 }
 
-/** The times of the marks. While a plan is missing, the mark of the new offset already follows the draft. */
+/** The times of the offset markers. While the plan loads, the marker for the new offset follows the draft. */
 export function marksOf(lane: Lane, input: MarkInput): LaneMarks {
   const { planned, isSelected, moved, flagMs, isApplied } = input
   const timeOfOffset = (offset: number | string | null) => {
@@ -28,10 +28,7 @@ export function marksOf(lane: Lane, input: MarkInput): LaneMarks {
   return { committedMs, newMs, flagMs }
 }
 
-/**
- * The offset after a step in time from an offset. Moves by at least one record, so that steps in a quiet time have an
- * effect.
- */
+/** Moves an offset by a time step. Moves by at least one record, so that a step also works in an idle period. */
 export function stepOffset(lane: Lane, offset: number, stepMs: number): number {
   const stepped = offsetAt(lane, timeAtOffset(lane, offset) + stepMs)
   const next = stepMs > 0 ? Math.max(stepped, offset + 1) : Math.min(stepped, offset - 1)

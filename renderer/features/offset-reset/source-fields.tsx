@@ -1,4 +1,4 @@
-/** Fields for strategies that take the offsets from another place. */
+/** Fields for strategies that copy offsets from another group, a snapshot or a file. */
 import { useMutation, useQuery } from '@tanstack/react-query'
 import { FolderOpen, Save } from 'lucide-react'
 import { useRef, useState } from 'react'

@@ -17,10 +17,10 @@ export type AxisRange = z.infer<typeof AxisRange>
 const MINUTE_MS = 60_000
 const HOUR_MS = 60 * MINUTE_MS
 
-/** Free space before the first mark, as a part of the time from this mark to the end. */
+/** Free space before the first mark, as a fraction of the time from this mark to the end. */
 const MARGIN_BEFORE = 0.35
 
-/** A window is replaced when the marks use less than this part of it. */
+/** A window is replaced when the marks use less than this fraction of it. */
 const MIN_USED_PART = 0.3
 
 /** Shortest window of `fitWindow`. */

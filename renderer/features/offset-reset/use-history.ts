@@ -10,12 +10,12 @@ import type { TimeWindow } from './time-axis.ts'
 
 const POINT_COUNT = 100
 
-/** The rates of this time are used to estimate how fast the group reads. */
+/** The group's read speed is estimated from the rates in this period. */
 const RATES_SPAN_MS = 24 * 3_600_000
 
 export interface ResetHistory {
   readonly segments: readonly MemberSegment[]
-  /** Times at which clients started or stopped to read. */
+  /** Times at which clients started or stopped reading. */
   readonly changesMs: readonly number[]
   readonly points: readonly GroupPoint[]
 }

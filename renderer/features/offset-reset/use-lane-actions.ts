@@ -9,7 +9,7 @@ import { snapTime, type TimeAxis, timeAt } from './time-axis.ts'
 import type { AxisWindow, Lanes } from './use-lanes.ts'
 
 const MINUTE_MS = 60_000
-/** Steps with Shift. */
+/** Step size while Shift is held. */
 const LARGE_STEP = 10
 /** The flag snaps to a member change within this distance. */
 const SNAP_PX = 6
@@ -21,7 +21,7 @@ export interface LaneActionsInput {
   readonly axis: TimeAxis
   readonly axisWindow: AxisWindow
   readonly lanes: Lanes
-  /** Times at which clients started or stopped to read. */
+  /** Times at which clients started or stopped reading. */
   readonly changesMs: readonly number[]
   readonly isApplied: boolean
   /** The element that has the position and the width of the lanes. */
@@ -39,7 +39,7 @@ export function useLaneActions(input: LaneActionsInput) {
   useEffect(() => {
     latest.current = input
   })
-  // The functions stay the same, so that unchanged rows do not render again.
+  // The functions stay the same, so that unchanged rows do not re-render.
   return useMemo(() => {
     const get = () => latest.current
     const laneActions: LaneActions = {

@@ -15,7 +15,7 @@ const CHUNK_SIZE = 50
 const BUCKET_COUNT = 90
 /** Buckets of the whole log, which is only used to choose the window. */
 const OVERVIEW_BUCKET_COUNT = 60
-/** The end of the axis moves with this interval. */
+/** The end of the axis moves at this interval. */
 const AXIS_INTERVAL_MS = 60_000
 /** Start of the axis while no record is known. */
 const EMPTY_AXIS_MS = 3_600_000

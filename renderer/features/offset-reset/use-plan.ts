@@ -14,7 +14,7 @@ import type { MatchContext } from './match-strategy.ts'
 export type PlanInput = Parameters<AppClient['offsets']['plan']>[0] & { readonly connectionId: ConnectionId }
 export type ResetPlan = Awaited<ReturnType<AppClient['offsets']['plan']>>
 
-/** While the user drags a mark, the plan is requested with this interval. A new request cancels the previous one. */
+/** While the user drags a mark, the plan is requested at this interval. A new request cancels the previous one. */
 const MIN_REQUEST_INTERVAL_MS = 150
 /** Refresh interval of the plan, because the committed offsets and the log end offsets change. */
 const PLAN_INTERVAL_MS = 5_000

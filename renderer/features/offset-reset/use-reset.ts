@@ -1,4 +1,4 @@
-/** The changes of the page: apply, apply when the group is empty, stop waiting, undo. */
+/** The actions of the reset page: apply, apply when the group is empty, stop waiting, undo. */
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { useCallback, useEffect } from 'react'
 import { z } from 'zod'
@@ -22,7 +22,7 @@ import { type PlanQuery, planQuery } from './use-plan.ts'
 export const AppliedReset = z.object({ result: OffsetsResult, planned: z.array(PlannedOffset) })
 export type AppliedReset = z.infer<typeof AppliedReset>
 
-/** A change of this page that waits for an empty group. */
+/** A reset that waits until the group is empty. */
 const Waiting = z.object({ previousSnapshotId: z.string().nullable() })
 
 /** A failed action. The title is for example `Not restored:`. */

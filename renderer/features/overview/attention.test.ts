@@ -112,7 +112,7 @@ describe('attentionItems', () => {
     })
   })
 
-  it('explains the lag of a group with members that were away', () => {
+  it('explains the lag of a group that temporarily lost members', () => {
     const absence = { fromMs: 0, toMs: 22 * 60_000, memberCount: 2, usualCount: 3, isOver: true }
     const since = { timeMs: 5, isOlder: false }
     const [item] = itemsOf({ groups: [group()], stories: new Map([['billing', { since, absence }]]) })
@@ -129,7 +129,7 @@ describe('attentionItems', () => {
     expect(itemsOf({ groups: [group(part)] })[0]?.reason).toBe(reason)
   })
 
-  it('ignores a small lag if the samples are too rare to measure the delay', () => {
+  it('ignores a small lag if the samples are too sparse to measure the delay', () => {
     expect(
       itemsOf({
         groups: [group({ lagRecords: 5, writtenPerSecond: 3, behind: { seconds: 90, isMinimum: false } })],

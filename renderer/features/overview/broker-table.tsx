@@ -10,7 +10,7 @@ import { StateDot } from '../../ui/badge.tsx'
 import { ShareBar } from '../../ui/progress.tsx'
 import { SkeletonRows } from './skeleton-rows.tsx'
 
-/** Maximum number of rows. The page of the brokers lists all of them. */
+/** Maximum number of rows. The brokers page lists all of them. */
 const ROWS = 12
 
 /** The disk usage is highlighted from this value. */

@@ -13,14 +13,14 @@ import { isBehind, roughDuration } from './attention.ts'
 import { SkeletonRows } from './skeleton-rows.tsx'
 
 export interface GroupTableProps {
-  /** The figures of the last sample. Empty before the first sample. */
+  /** The statistics of the last sample. Empty before the first sample. */
   readonly figures: readonly GroupFigures[] | undefined
   readonly error: unknown
   /** The groups of the cluster. Undefined while they load. */
   readonly groups: readonly GroupListing[] | undefined
   /** Brokers that did not respond. Their groups may be missing. */
   readonly unreachable: readonly number[]
-  /** Maximum number of rows. The page of the groups lists all of them. */
+  /** Maximum number of rows. The groups page lists all of them. */
   readonly rowCount: number
 }
 

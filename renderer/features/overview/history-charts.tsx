@@ -110,7 +110,7 @@ function ChartSection(props: {
 }
 
 interface HourChartProps extends Omit<Parameters<typeof TimeSeriesChart>[0], 'timeZone' | 'height'> {
-  /** A period that explains the curve. */
+  /** A highlighted period that explains a change in the chart. */
   readonly marked: { readonly text: string; readonly span: TimeRange } | undefined
   readonly hasMarkText?: boolean
 }

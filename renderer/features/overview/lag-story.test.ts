@@ -20,7 +20,7 @@ const span = (fromMinute: number, toMinute: number, count: number) => ({
 })
 
 describe('lagSince', () => {
-  it('returns the first time after the last time without lag', () => {
+  it('returns the first sample after the lag was last zero', () => {
     expect(lagSince(pointsOf([0, 900, 3, null, 500, 1_000]))).toEqual({ timeMs: 4 * MINUTE, isOlder: false })
   })
 

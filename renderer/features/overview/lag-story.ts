@@ -1,14 +1,14 @@
-/** Finds out from the history of a group since when it has lag, and whether members were missing. */
+/** Finds when a group's lag began, and whether the group had lost members. */
 import type { GroupPoint, MemberSpan } from '#contract/history'
 import type { TimeRange } from '../../ui/charts/time-series.ts'
 
-/** Lag below this part of the highest lag counts as no lag. */
+/** Lag below this fraction of the highest lag counts as no lag. */
 const NO_LAG_PART = 0.05
 
 /** Shorter absences are ignored: the members rebalance, or a sample is late. */
 const MIN_AWAY_MS = 30_000
 
-/** The time since a state exists. */
+/** When a state began. */
 export interface Since {
   readonly timeMs: number
   /** True if the state is older than `timeMs`, because the history starts there. */

@@ -3,13 +3,15 @@ import { roughDuration } from './attention.ts'
 
 export type ClusterPoint = Awaited<ReturnType<AppClient['history']['cluster']>>[number]
 
-/** The trend is calculated from the points of this time. */
+/** The trend is calculated over this period. */
 const TREND_MS = 180_000
 
 /** Smaller changes of the lag are noise. */
 const MIN_CHANGE_PART = 0.02
 
-/** Describes how the total lag changes: `falling, zero in about 6 m`. Returns an empty text if it is zero or unknown. */
+/**
+ * Describes how the total lag changes: `falling, zero in about 6 m`. Returns an empty string if it is zero or unknown.
+ */
 export function lagTrendText(points: readonly ClusterPoint[]): string {
   const known = points.flatMap(({ timeMs, lagRecords }) =>
     lagRecords === null ? [] : [{ timeMs, lagRecords }],

@@ -27,10 +27,10 @@ import { TopicTable } from './topic-table.tsx'
 import { useGroupFigures, useLagStories } from './use-history.ts'
 import './overview.css'
 
-/** Maximum number of topics whose figures are loaded. */
+/** Maximum number of topics whose statistics are loaded. */
 const MAX_RANKED_TOPICS = 2_000
 
-/** Maximum number of topics whose figures are refreshed every few seconds. */
+/** Maximum number of topics whose statistics are refreshed every few seconds. */
 const MAX_LIVE_TOPICS = 100
 
 /** The table of the groups has as many rows as the table of the brokers next to it, but at least this number. */

@@ -12,7 +12,7 @@ import { SkeletonRows } from './skeleton-rows.tsx'
 import { Sparkline } from './sparkline.tsx'
 import { useTopicHistory } from './use-history.ts'
 
-/** Maximum number of rows. The page of the topics lists all of them. */
+/** Maximum number of rows. The topics page lists all of them. */
 const ROWS = 12
 
 const ORDER_INTERVAL_MS = 60_000

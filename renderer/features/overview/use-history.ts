@@ -45,7 +45,7 @@ export function useClusterHistory() {
   })
 }
 
-/** The current figures of all groups, largest lag first. */
+/** The current statistics of all groups, largest lag first. */
 export function useGroupFigures() {
   const client = useClient()
   const connectionId = useConnectionId()
@@ -79,7 +79,7 @@ export function useTopicHistory(topics: readonly string[]): ReadonlyMap<string, 
 
 const NO_HISTORY: ReadonlyMap<string, readonly (number | null)[]> = new Map()
 
-/** Since when the groups that are behind have lag, and whether members were missing. */
+/** Returns when each lagging group fell behind, and whether it had lost members. */
 export function useLagStories(groups: readonly GroupFigures[]): ReadonlyMap<string, LagStory> {
   const client = useClient()
   const connectionId = useConnectionId()

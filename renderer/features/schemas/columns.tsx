@@ -82,7 +82,7 @@ function DetailsCell(props: {
   return details === undefined ? <Skeleton width={48} height={8} /> : props.children(details)
 }
 
-/** The level in force, or the reason why the subject cannot be read. */
+/** The effective compatibility level, or the reason why the subject cannot be read. */
 function CompatibilityCell({ details }: { readonly details: SubjectDetails }) {
   if (details.error !== null) {
     return (

@@ -7,7 +7,7 @@ import { Names } from './subject-names.tsx'
 export interface CompatibilityDialogProps {
   /** Null for the default of the registry. */
   readonly subjects: readonly string[] | null
-  /** The level in force. Null if the subjects have different levels. */
+  /** The effective compatibility level. Null if the subjects have different levels. */
   readonly level: CompatibilityLevel | null
   /** True if all subjects use the default of the registry. */
   readonly isInherited: boolean

@@ -12,7 +12,9 @@ import { subjectQueries } from './queries.ts'
 import { Names } from './subject-names.tsx'
 
 export interface DeleteDialogProps {
-  /** One or more subjects. If only some of them are soft-deleted, the dialog deletes the others. */
+  /**
+   * One or more subjects. If the selection mixes active and soft-deleted subjects, only the active ones are deleted.
+   */
   readonly subjects: readonly SubjectDetails[]
   /** A version of a single subject. Null deletes all versions. */
   readonly version: { readonly version: number; readonly isDeleted: boolean } | null
@@ -20,7 +22,10 @@ export interface DeleteDialogProps {
   readonly onDeleted?: ((isPermanent: boolean) => void) | undefined
 }
 
-/** Shows where subjects are used, then deletes them: first softly, and then permanently. */
+/**
+ * Shows where subjects are used, and deletes them. Active subjects are soft-deleted; soft-deleted ones are deleted
+ * permanently.
+ */
 export function DeleteDialog({ subjects, version, onClose, onDeleted }: DeleteDialogProps) {
   const active = subjects.filter(({ isDeleted }) => !isDeleted)
   const isPermanent = version?.isDeleted ?? active.length === 0

@@ -3,7 +3,7 @@ import type { FieldChange, SchemaField } from '#contract/schemas'
 
 export interface FieldRow {
   readonly path: string
-  /** The field in the earlier version if `isRemoved`. */
+  /** For a removed field, the type in the earlier version. */
   readonly type: string
   readonly defaultValue: string | null
   readonly doc: string | null

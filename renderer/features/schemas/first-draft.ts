@@ -1,4 +1,4 @@
-/** The first text of a new schema. */
+/** The initial text of a new schema. */
 import type { SchemaText, SchemaType } from '#contract/schemas'
 
 /** Returns a valid schema with one field. The name of the record comes from the subject: `order-items-value` gives `OrderItems`. */

@@ -8,7 +8,7 @@ import { pageRoutes, routes } from '../../navigation/routes.ts'
 import { SchemasPage } from './schemas-page.tsx'
 import { SubjectPage } from './subject-page.tsx'
 
-/** The schema registry: the list of subjects, and the page of a subject. */
+/** The schema registry: the list of subjects, and the subject page. */
 export const schemasFeature: Feature = {
   pages: [
     { route: pageRoutes.schemas, component: SchemasPage, title: () => 'Schemas', icon: <Braces /> },

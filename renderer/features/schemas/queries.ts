@@ -7,7 +7,7 @@ import { schemaQueries } from '../../domain/queries.ts'
 /** The groups that read a subject change slowly, and the service samples records to find their versions. */
 const USAGE_INTERVAL_MS = 15_000
 const VERSIONS_INTERVAL_MS = 10_000
-/** Drafts are long, and a check is only useful until the next change. */
+/** Cache results only briefly: drafts are large, and each edit makes the result obsolete. */
 const CHECK_KEPT_MS = 10_000
 
 export type SubjectUsage = Awaited<ReturnType<AppClient['schemas']['usage']>>

@@ -59,7 +59,7 @@ export interface OutOfDateProps {
   readonly onRetry: () => void
 }
 
-/** Says that the page shows the last data, because the registry does not respond. */
+/** Warns that the data is outdated because the registry does not respond. */
 export function OutOfDate({ error, updatedAtMs, onRetry }: OutOfDateProps) {
   return (
     <div className="notice-strip" role="alert">

@@ -8,7 +8,7 @@ export const TYPE_LABELS: Readonly<Record<SchemaType, string>> = {
   PROTOBUF: 'Protobuf',
 }
 
-/** The languages of the editor. */
+/** The editor language for each schema type. */
 export const LANGUAGES = { AVRO: 'json', JSON: 'json', PROTOBUF: 'protobuf' } as const
 
 export const LEVEL_LABELS: Readonly<Record<CompatibilityLevel, string>> = {
@@ -60,7 +60,7 @@ const CHANGE_WORDS = [
   ['doc', 'description', 'changed'],
 ] as const satisfies readonly (readonly [FieldChange['change'], noun: string, verb: string])[]
 
-/** Returns a text such as `2 fields added, 1 removed, 1 type changed`. */
+/** Returns text such as `2 fields added, 1 removed, 1 type changed`. */
 export function changesInWords(changes: readonly FieldChange[]): string {
   let lastNoun = ''
   const parts = CHANGE_WORDS.flatMap(([change, noun, verb]) => {

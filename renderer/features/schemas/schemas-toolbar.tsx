@@ -30,7 +30,7 @@ export interface SchemasToolbarProps {
   readonly actions: SubjectActions
 }
 
-/** The filter of the list. If subjects are selected, their actions replace the types. */
+/** The filter of the list. If subjects are selected, bulk actions replace the type filter. */
 export function SchemasToolbar(props: SchemasToolbarProps) {
   const { rows, counts, filter, selected, defaultLevel, actions } = props
   const { readOnlyReason } = useGuardedAction()

@@ -28,7 +28,7 @@ const SHOWN_VERSIONS = 5
 const SHOWN_FIELDS = 40
 const SHOWN_USERS = 20
 
-/** Details of the selected subject: compatibility, versions, fields and users. */
+/** Details of the selected subject: compatibility, versions, fields and usage. */
 export function SubjectInspector({ row, actions }: SubjectInspectorProps) {
   const connectionId = useConnectionId()
   if (row === undefined) return null

@@ -11,7 +11,7 @@ describe('tokenAt', () => {
     expect(partOf(text, tokenAt(text, { line: 1, column: 1 }))).toBe('{')
   })
 
-  it('stays in the text if the text is shorter than before', () => {
+  it('is clamped if the text has become shorter', () => {
     expect(tokenAt('{}', { line: 9, column: 4 })).toEqual({ start: 2, end: 3 })
   })
 })
@@ -24,12 +24,12 @@ it('editedRange returns the offsets of an edit', () => {
 describe('moveRange', () => {
   const range = tokenAt(text, { line: 2, column: 11 })
 
-  it('moves with the text before it', () => {
+  it('shifts after an edit before the range', () => {
     const moved = moveRange(range, text, `/* a */${text}`)
     expect(moved).toEqual({ start: range.start + 7, end: range.end + 7 })
   })
 
-  it('does not move after changes behind it', () => {
+  it('does not move after an edit that follows the range', () => {
     expect(moveRange(range, text, `${text}\n`)).toEqual(range)
   })
 

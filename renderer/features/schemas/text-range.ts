@@ -16,9 +16,7 @@ export function editedRange(text: string, { start, end }: TextEdit): TextRange {
   return { start: offsetAt(text, start), end: offsetAt(text, end) }
 }
 
-/**
- * Returns the range of an earlier text in the current text. Null if the user has changed the text in this range.
- */
+/** Maps a range in an earlier text to the current text. Null if the user has changed the text in this range. */
 export function moveRange({ start, end }: TextRange, earlier: string, current: string): TextRange | null {
   if (earlier === current) return { start, end }
   const shorter = Math.min(earlier.length, current.length)

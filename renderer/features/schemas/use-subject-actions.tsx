@@ -17,9 +17,9 @@ type Open =
   | ({ readonly dialog: 'restore' } & Omit<RestoreDialogProps, 'onClose'>)
 
 export interface SubjectActions {
-  /** The menu of a row in the list: links to the tabs of the subject, and changes. */
+  /** The row menu: tab links and subject actions. */
   readonly menuOf: (details: SubjectDetails) => readonly MenuEntry[]
-  /** The menu on the page of the subject: only changes. */
+  /** The subject page menu: actions only. */
   readonly changesOf: (details: SubjectDetails) => readonly MenuEntry[]
   readonly versionMenuOf: (details: SubjectDetails, version: SchemaVersion) => readonly MenuEntry[]
   readonly askLevel: (subjects: readonly SubjectDetails[]) => void
@@ -28,7 +28,7 @@ export interface SubjectActions {
   readonly dialogs: ReactNode
 }
 
-/** Provides the menus and dialogs for subjects. `onDeleted` is called after a deletion on the page of a subject. */
+/** Provides the menus and dialogs for subjects. `onDeleted` is called after a deletion on the subject page. */
 export function useSubjectActions(onDeleted?: (isPermanent: boolean) => void): SubjectActions {
   const [open, setOpen] = useState<Open | null>(null)
   const connectionId = useConnectionId()

@@ -15,7 +15,7 @@ import { matchingRows, type SubjectRow, type TypeCounts, typeCounts } from './su
 
 /** Maximum number of subjects in one request for details. */
 const MAX_DETAILS = 200
-/** Up to this number of subjects, the details of all subjects are loaded, so that the types have counts. */
+/** Up to this number of subjects, the details of all subjects are loaded, so that the type filter can show counts. */
 const SMALL_LIST = 400
 const VIEW_AGE_MS = 10_000
 const SEARCH_DELAY_MS = 250

@@ -21,7 +21,7 @@ export interface VersionsTabProps {
   readonly subject: string
   /** Newest first. */
   readonly versions: readonly SchemaVersion[] | undefined
-  /** The version of the address; undefined selects the latest version. */
+  /** The version in the URL; undefined selects the latest version. */
   readonly version: number | undefined
   readonly onVersion: (version: number) => void
   readonly details: SubjectDetails | undefined
@@ -45,7 +45,7 @@ export function VersionsTab(props: VersionsTabProps) {
       minSize={200}
       maxSize={520}
       side={
-        // The table selects the row of the version when it appears.
+        // The key remounts the table after loading, so that it selects the chosen version.
         <DataTable
           key={String(props.versions === undefined)}
           label="Versions"

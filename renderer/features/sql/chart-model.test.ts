@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import { chartModel, defaultAxes } from './chart-model.ts'
 
-it('draws one line for each text, in the order of time, and reports sums', () => {
+it('draws one line per series value, sorted by time, and notes summed rows', () => {
   const columns = [
     { name: 'at', type: 'TIMESTAMP' },
     { name: 'city', type: 'VARCHAR' },

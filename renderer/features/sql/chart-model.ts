@@ -35,7 +35,7 @@ export function numberColumns(columns: readonly SqlColumn[]): SqlColumn[] {
   return columns.filter(({ type }) => kindOfType(type) === 'number')
 }
 
-/** Returns null without a column of numbers. */
+/** Returns null if there is no numeric column. */
 export function defaultAxes(columns: readonly SqlColumn[]): ChartAxes | null {
   const numbers = numberColumns(columns)
   const y = numbers.findLast(({ name }) => !name.startsWith('_')) ?? numbers.at(-1)
@@ -93,7 +93,7 @@ export function chartModel(
   }
 }
 
-/** All times of results are in UTC. */
+/** All timestamps in results are in UTC. */
 function parseTime(text: string): number {
   return Date.parse(text.includes(' ') ? `${text.replace(' ', 'T').replace(/\+00$/, '')}Z` : text)
 }

@@ -3,7 +3,7 @@ import type { SqlColumn, SqlFunction } from '#contract/sql'
 import { quoteName, sqlTokens } from '#contract/sql-text'
 import type { Suggestion, Suggestions } from '../../ui/code-editor/code-editor-props.ts'
 
-/** Words that a table or column cannot have as its name without quotes. */
+/** Reserved words. They need quotes as table or column names. */
 const RESERVED = new Set(
   `all analyse analyze and anti any array as asc asof asymmetric at authorization binary both by case cast check collate collation
   column concurrently constraint create cross default deferrable desc describe distinct do else end except false fetch for foreign freeze
@@ -98,7 +98,7 @@ export function suggest({ tables, used, functions }: Vocabulary, line: string, c
   const keywords = KEYWORDS.map((keyword) =>
     item(/^[a-z]/.test(word) ? keyword.toLowerCase() : keyword, 'keyword'),
   )
-  // A new alias must not be replaced when the user presses Enter.
+  // Suggest nothing while the user types an alias, because Enter would replace it.
   const isAlias = /\b(as|(from|join)\s+\S+)\s+\w{0,2}$|\bas\s+\w+$|(?<!:):\w*$/i.test(before)
   const others =
     qualifier === undefined

@@ -15,13 +15,13 @@ export interface TreeRow {
   readonly depth: number
   readonly label: string
   readonly detail?: string
-  /** Shows the number of records of this topic of the current connection. */
+  /** If set, the row shows the record count of this topic. */
   readonly topic?: string | undefined
   readonly hint?: string
   readonly kind?: 'name' | 'message' | 'link'
   /** Undefined for a row without children. */
   readonly isOpen?: boolean
-  /** The context menu. Enter and a double click select the first action; for a link, a click does. */
+  /** The context menu. Enter or a double click runs the first action. A link needs only a single click. */
   readonly actions?: () => readonly MenuAction[]
 }
 

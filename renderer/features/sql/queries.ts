@@ -8,7 +8,7 @@ const COLUMNS_LIFETIME_MS = 60_000
 const SCAN_INTERVAL_MS = 30_000
 
 export const sqlQueries = {
-  /** The data that a run, an export or a saved query changes. */
+  /** The cached data to refresh after a run, an export or a save. */
   changing: ['sql', 'changing'] as const,
   catalog: (client: AppClient) =>
     queryOptions({ queryKey: ['sql', 'changing', 'catalog'], queryFn: () => client.sql.catalog({}) }),

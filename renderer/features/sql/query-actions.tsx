@@ -46,7 +46,7 @@ export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll 
     await client.sql.save({ name: target, text })
     await cache.refetchQueries(sqlQueries.saved(client))
     const state = readQueryState(path)
-    // Without a draft, the tab also shows changes that other tools make to the file.
+    // Clear the draft after saving, so that the tab shows external changes to the file.
     if (target === savedName) return changeQueryState(path, state.draft === text ? { draft: null } : {})
     if (savedName === undefined) {
       changeQueryState(path, { draft: null })

@@ -1,4 +1,4 @@
-/** The addresses of queries, and the state of their tabs. */
+/** The routes of queries, and the state of their tabs. */
 import { z } from 'zod'
 import { SqlScope } from '#contract/sql'
 import { createStore, useStore } from '../../lib/create-store.ts'
@@ -76,7 +76,7 @@ export function queryLink(connectionId: string, name: string, state?: Partial<Qu
   return linkTo(queryRoute, { connectionId, name })
 }
 
-/** Gives a new tab the state of its link. A tab that the user opens again has its closed draft. */
+/** Initializes a new tab with the state from its link. A reopened tab gets its unsaved draft back. */
 export function applyOpeningState(path: string, name: string | undefined): void {
   if (opening !== null && opening.name === name) {
     changeQueryState(path, opening.state)

@@ -32,7 +32,10 @@ const shorten = (label: string) =>
   label.length > MAX_LABEL_LENGTH ? `${label.slice(0, MAX_LABEL_LENGTH - 1)}…` : label
 const compact = new Intl.NumberFormat('en', { notation: 'compact', maximumSignificantDigits: 3 })
 
-/** Lines over time, or bars. Unlike the charts for rates, it supports categories, fractions and negative values. */
+/**
+ * A time-series line chart or a bar chart. Unlike the charts for rates, it supports categories, fractions and negative
+ * values.
+ */
 export const ResultPlot = memo(function ResultPlot({
   model,
   label,

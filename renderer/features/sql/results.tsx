@@ -30,7 +30,7 @@ import { snapshotTime } from './scan-text.ts'
 import { useSqlChange } from './use-sql-change.ts'
 
 const VIEWS = ['Grid', 'Chart', 'Both', 'JSON'].map((label) => ({ value: label, label }))
-/** Limits the memory of the page. An export has all rows. */
+/** Limits the memory use of the UI. Exports still include all rows. */
 const MAX_PAGES = 20
 const ROWS_LIFETIME_MS = 30_000
 

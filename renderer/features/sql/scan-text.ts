@@ -1,11 +1,11 @@
-/** The texts of the scan strip. */
+/** The texts of the status line that shows what a statement reads. */
 import { NEWEST_RECORDS, type SqlScope, type TopicScan } from '#contract/sql'
 import { formatBytes } from '../../lib/format-bytes.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { formatDate, formatTimeOfDay, type TimeZone } from '../../lib/format-time.ts'
 
-/** Above these limits, the first run asks for a scope. */
+/** Above these limits, the first run asks the user which records to read. */
 const LARGE_RECORDS = 200_000
 const LARGE_BYTES = 128 * 1024 * 1024
 

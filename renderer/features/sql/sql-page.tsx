@@ -40,7 +40,7 @@ function QueryTab({ path, name }: { readonly path: string; readonly name: string
   const text = draft ?? saved?.text ?? ''
   const editor = useRef<CodeEditorHandle>(null)
   const [selection, setSelection] = useState<TextRange>({ start: 0, end: 0 })
-  // A key can arrive before the page has rendered the previous edit.
+  // A shortcut can fire before React has rendered the previous edit.
   const latestSelection = useRef(selection)
   const [appended, setAppended] = useState<{ readonly offset: number } | null>(null)
   useEffect(() => {
@@ -170,7 +170,7 @@ function useCheck(span: SqlSpan | undefined) {
   }
 }
 
-/** The range is empty if the error has no place. */
+/** The range is empty if the error has no position. */
 function problemOf(error: unknown, span: SqlSpan): TextProblem {
   const offset = error instanceof AppError ? error.detail['offset'] : undefined
   const message = errorMessage(error)

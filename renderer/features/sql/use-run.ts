@@ -13,7 +13,7 @@ import { isLarge } from './scan-text.ts'
 
 export type RunState =
   | { readonly type: 'idle' | 'running' | 'stopped' }
-  /** The statement reads much, so the user must select a scope. */
+  /** The statement would read a lot of data, so the user must first choose which records to read. */
   | { readonly type: 'asking'; readonly span: SqlSpan; readonly spans: readonly SqlSpan[] }
   | { readonly type: 'failed'; readonly span: SqlSpan; readonly error: unknown }
 
@@ -22,7 +22,7 @@ const STARTING: SqlProgress = { step: 'Starting', doneRecords: 0, totalRecords: 
 const controllers = new Map<string, AbortController>()
 onTabClosed((path) => controllers.get(path)?.abort())
 
-/** The progress changes often. It is separate from the state, so that only the scan strip renders. */
+/** The progress changes often. It is separate from the state, so that only `ScanStrip` re-renders. */
 export function useProgress(): SqlProgress {
   return usePageState('progress', STARTING)[0]
 }

@@ -1,7 +1,7 @@
 import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { sqlQueries } from './queries.ts'
 
-/** A change after which the history, the files and the saved queries load again. */
+/** Runs a mutation, then reloads the history, the files and the saved queries. */
 export function useSqlChange<Result, Input = void>(change: (input: Input) => Promise<Result>) {
   const cache = useQueryClient()
   return useMutation({

@@ -6,7 +6,7 @@ import { topicQueries } from '../../domain/queries.ts'
 import { sqlName, usedTables, type Vocabulary } from './completion.ts'
 import { sqlQueries } from './queries.ts'
 
-/** Loads the names for a statement. Another connection is only opened if the statement names it. */
+/** Loads the names for code completion. Opens another connection only if the statement refers to it. */
 export function useVocabulary(text: string): () => Vocabulary {
   const client = useClient()
   const { profiles, currentId } = useConnections()

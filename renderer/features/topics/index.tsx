@@ -8,7 +8,7 @@ import { pageRoutes, routes } from '../../navigation/routes.ts'
 import { TopicPage } from './topic-page.tsx'
 import { TopicsPage } from './topics-page.tsx'
 
-/** Topics: the list, and the page of a topic with its tabs. */
+/** Topics: the list, and the topic page with its tabs. */
 export const topicsFeature: Feature = {
   pages: [
     { route: pageRoutes.topics, component: TopicsPage, title: () => 'Topics', icon: <Rows3 /> },
@@ -30,7 +30,7 @@ export const topicsFeature: Feature = {
   usePaletteTargets,
 }
 
-/** The commands for one topic, and the search parameters of its page that open the tab or the dialog. */
+/** Topic commands. `search` holds the URL parameters that open the tab or dialog. */
 const TOPIC_COMMANDS = [
   {
     id: 'topic.config',

@@ -31,7 +31,7 @@ import { TopicDialogs, useTopicActions } from './use-topic-actions.tsx'
 
 const Search = z.object({
   tab: z.enum(['messages', 'partitions', 'configuration', 'consumers', 'access']).catch('messages'),
-  /** Whether the Messages tab shows the producer. */
+  /** Whether the Messages tab shows the Produce panel. */
   produce: z.boolean().catch(false),
   /** A dialog that the command palette opens. */
   dialog: z.enum(['addPartitions', 'delete']).optional().catch(undefined),

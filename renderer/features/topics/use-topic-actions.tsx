@@ -36,9 +36,9 @@ type OpenDialog =
 type MenuOf = (topic: ActionSubject, cleanupPolicy: string | null) => readonly MenuEntry[]
 
 export interface TopicActions {
-  /** The menu of a row in the list: links to the tabs of the topic, and changes. */
+  /** The row menu: tab links and topic actions. */
   readonly menuOf: MenuOf
-  /** The menu on the page of the topic: only changes. */
+  /** The topic page menu: actions only. */
   readonly changesOf: MenuOf
   readonly askDelete: (names: readonly string[]) => void
   /** Opens the dialog that changes a config of several topics. */

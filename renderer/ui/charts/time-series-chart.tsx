@@ -13,7 +13,7 @@ import './charts.css'
 
 const Plot = lazy(async () => ({ default: (await import('./time-series-plot.tsx')).TimeSeriesPlot }))
 
-/** Minimum length of the time axis. Shorter data is at its right end. */
+/** Minimum length of the time axis. A shorter series is right-aligned. */
 const MIN_SPAN_MS = 60_000
 
 const COLORS = ['--cat-0', '--cat-1', '--cat-2', '--cat-3', '--cat-4', '--cat-5'].map(

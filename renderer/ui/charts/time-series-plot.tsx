@@ -20,7 +20,7 @@ export interface TimeSeriesPlotProps {
   readonly gapMs: number
   readonly unit: string
   readonly timeZone: TimeZone
-  /** For one of several plots below a shared time axis. The plot has no time axis, and this value axis. */
+  /** Set for stacked plots that share a time axis. The plot then hides its own time axis and uses this value axis. */
   readonly row?: {
     readonly bottom: number
     readonly top: number

@@ -25,7 +25,7 @@ export interface PlotRow {
   readonly values: readonly (number | null)[]
 }
 
-/** Maximum number of separate lines. One more line has the sum of all other series. */
+/** Maximum number of separate lines. An extra line shows the sum of all other series. */
 export const MAX_SERIES = 6
 
 /** Maximum number of drawn samples. Recharts takes 20 ms for 300 samples and 275 ms for 3 000 samples. */

@@ -15,7 +15,7 @@ export interface TextProblem extends TextRange {
 /** An entry of the completion list. */
 export interface Suggestion {
   readonly label: string
-  /** Additional text at the right, for example the value of the suggested expression. */
+  /** Additional text on the right, for example the value of the suggested expression. */
   readonly detail: string
   readonly insertText: string
 }

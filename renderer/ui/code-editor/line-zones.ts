@@ -17,7 +17,7 @@ const LINE_HEIGHT = 18
 const NOTE_PADDING = 8
 /** Approximate width of a character in a message. Messages that are too long for one line need more space. */
 const CHARACTER_WIDTH = 6.4
-/** Width of the mark and the keys in a message. */
+/** Width of the icon and the shortcut hint in a message. */
 const NOTE_FRAME_WIDTH = 96
 
 export class LineZones {

@@ -29,14 +29,14 @@ function MonacoEditor(props: CodeEditorProps) {
   const marks = useRef<Marks | null>(null)
   const latestProps = useRef(props)
   const lineEndings = useRef(new LineEndings(props.value))
-  /** Texts that were passed to `onChange` and have not returned in the prop `value` yet. */
+  /** Values passed to `onChange` that the parent has not yet passed back as `value`. */
   const reportedTexts = useRef<string[]>([])
   useEffect(() => {
     latestProps.current = props
     const current = editor.current
     if (current === null) return
-    // A typed text returns in the prop `value`, possibly after the user has typed more. Replace the content of the
-    // editor only if the text has another origin.
+    // The parent passes typed text back as `value`, possibly after the user has typed more. Replace the editor's
+    // content only for external changes.
     const reportedIndex = reportedTexts.current.lastIndexOf(props.value)
     if (reportedIndex >= 0) reportedTexts.current.splice(0, reportedIndex)
     else if (lineEndings.current.restore(current.getValue()) !== props.value) {

@@ -275,7 +275,7 @@ interface RowActionsOptions<Row> {
   readonly openMenu: (index: number, at: Point, place: CellPlace | null) => void
 }
 
-/** Returns the row handlers in a stable ref, so that unchanged rows do not render again. */
+/** Returns the row handlers in a stable ref, so that unchanged rows do not re-render. */
 function useRowActions<Row>({ grid, scroller, hasSelection, onOpen, openMenu }: RowActionsOptions<Row>) {
   const actions = useRef<RowActions | null>(null)
   useEffect(() => {

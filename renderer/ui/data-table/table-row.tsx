@@ -13,7 +13,7 @@ export interface TableRowProps<Row> {
   /** Undefined if the table has no selection. */
   readonly isSelected: boolean | undefined
   readonly tone: 'good' | 'bad' | 'notice' | 'marked' | undefined
-  /** A stable ref with the current handlers, so that unchanged rows do not render again. */
+  /** A stable ref with the current handlers, so that unchanged rows do not re-render. */
   readonly actions: RefObject<RowActions | null>
 }
 

@@ -22,9 +22,9 @@ interface NamedType {
 
 interface Place {
   readonly path: string
-  /** The path with the former name of the last field. */
+  /** The enclosing Avro namespace. */
   readonly namespace: string
-  /** The records that contain this place. */
+  /** The enclosing record types, to detect recursion. */
   readonly open: readonly string[]
 }
 

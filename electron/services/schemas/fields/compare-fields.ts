@@ -45,7 +45,7 @@ export function compareFields(
   return [...changes, ...removed]
 }
 
-/** Finds the field with a former name. In Protobuf, both fields have the same number. */
+/** Finds a renamed field by its alias or, in Protobuf, by its field number. */
 function findRenamed(
   { aliases }: ListedField,
   known: {

@@ -5,7 +5,7 @@ export function jsonText(value: JsonValue): string {
   return JSON.stringify(value).replaceAll(/"\\u0000(-?\d+)"/g, '$1')
 }
 
-/** As `jsonText`, but without the quotes of a string. */
+/** Like `jsonText`, but without the quotes of a string. */
 export function plainText(value: JsonValue | undefined): string {
   return typeof value === 'string' && !value.startsWith('\u0000') ? value : jsonText(value ?? null)
 }

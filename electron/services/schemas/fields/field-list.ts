@@ -7,7 +7,7 @@ export const MAX_FIELDS = 5_000
 /** Maximum number of nested fields in a path. */
 export const MAX_FIELD_DEPTH = 20
 
-/** A field with the facts that identify it in another version. */
+/** A field, with the properties needed to match it across versions. */
 export interface ListedField extends SchemaField {
   /** The full type, for example with all symbols of an enum. Two types with the same signature are equal. */
   readonly signature: string

@@ -103,7 +103,7 @@ class PropertyList {
     return { ...plain(text || (objects.length > 0 ? 'object' : 'any')), objects }
   }
 
-  /** Follows `$ref` to a schema with a type. A reference that cannot be followed is a schema of any type. */
+  /** Follows `$ref` to a schema with a type. Treats an unresolved reference as `any`. */
   #follow(start: Located): Located {
     let located = start
     for (let depth = 0; depth < MAX_FIELD_DEPTH; depth += 1) {

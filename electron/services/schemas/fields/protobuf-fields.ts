@@ -5,8 +5,8 @@ import type { ReferencedSchema } from '#broker/serde/schema-source'
 import { type ListedField, MAX_FIELD_DEPTH, MAX_FIELDS } from './field-list.ts'
 
 /**
- * The fields of the first message have no prefix, because records usually contain this message. Other messages that no
- * listed field contains have their name as the prefix.
+ * The fields of the first message have no prefix, because records usually contain this message. The fields of
+ * unreferenced messages are prefixed with the message name.
  */
 export function protobufFields(
   text: string,

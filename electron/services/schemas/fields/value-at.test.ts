@@ -18,7 +18,7 @@ describe('valueAt', () => {
       note: null,
       home: { zip: '10115' },
       items: [{ name: 'a' }, { sku: 'A1' }],
-      payment: { 'shop.Card': { card: '4242' } }, // a union with the name of its type
+      payment: { 'shop.Card': { card: '4242' } }, // a union value wrapped in its type name
       prices: { eur: { amount: 5 }, usd: { amount: 6 } }, // a map
     }
     expect(valueAt(value, path)).toEqual(expected)

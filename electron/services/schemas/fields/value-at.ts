@@ -1,8 +1,8 @@
 import type { JsonValue } from '#broker/serde/exact-json'
 
 /**
- * Returns the value of a field path such as `items.sku`. In lists, the first item that has the field counts. Undefined
- * if the value does not have the field.
+ * Returns the value of a field path such as `items.sku`. In lists, uses the first item that has the field. Undefined if
+ * the value does not have the field.
  */
 export function valueAt(value: JsonValue, path: string): JsonValue | undefined {
   const [first = '', ...rest] = path.split('.')
@@ -18,7 +18,7 @@ function find(value: JsonValue | undefined, steps: readonly string[]): JsonValue
   if (typeof value !== 'object' || value === null) return undefined
   const members = value as { readonly [key: string]: JsonValue } // arrays are handled above
   if (Object.hasOwn(members, step)) return find(members[step], rest)
-  // The value of a union can have the name of its type around it, and the fields of a map are in its values.
+  // Search one level deeper: a union value can be wrapped in its type name, and a map holds the fields in its values.
   return firstFound(
     Object.values(members).filter((inner) => typeof inner === 'object' && inner !== null),
     steps,

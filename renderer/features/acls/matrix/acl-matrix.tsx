@@ -39,7 +39,7 @@ export interface AclMatrixProps extends Pick<MatrixGridProps, 'draft' | 'onAsk'>
   readonly onDelete: (acls: readonly Acl[]) => void
 }
 
-/** Who may do what with the resources of one type, and the findings. */
+/** A permission matrix for one resource type, with warnings about problematic ACLs. */
 export function AclMatrix({ listing, draft, onAsk, onDelete }: AclMatrixProps) {
   const client = useClient()
   const connectionId = useConnectionId()
@@ -136,7 +136,9 @@ interface Axes {
   readonly principals: readonly string[]
 }
 
-/** The filter narrows only an axis that has a match, so that a principal is shown with all resources. */
+/**
+ * Filters principals and resources separately. If only principals match, all resources stay visible, and vice versa.
+ */
 function filterAxes(axes: Axes, filter: string): Axes {
   const words = filter.toLowerCase().split(/\s+/).filter(Boolean)
   if (words.length === 0) return axes

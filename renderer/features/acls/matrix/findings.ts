@@ -1,14 +1,14 @@
-/** Finds ACLs that are too wide, that contradict each other, or that are unused. */
+/** Finds ACLs that are too broad, that contradict each other, or that are unused. */
 import { type Acl, ANY_NAME, kafkaName, type ListedAcls, resourceText } from '#contract/acls'
 
 export interface Finding {
   readonly kind: 'Too wide' | 'Contradicting' | 'Unused'
   readonly text: string
-  /** The ACLs whose deletion removes the finding. */
+  /** Deleting these ACLs resolves the finding. */
   readonly acls: readonly Acl[]
 }
 
-/** The existing names. Undefined if they are unknown. */
+/** The names of existing resources. Undefined if they are unknown. */
 interface Existing {
   readonly topics: readonly string[] | undefined
   readonly users: readonly string[] | undefined
@@ -116,7 +116,7 @@ function matches(acl: Acl, name: string): boolean {
     : isWildcard(acl) || acl.resourceName === name
 }
 
-/** An ACL that denies only a part of the allowed resources is an intended exception. */
+/** Returns true if `deny` cancels all of `allow`. A narrower Deny is assumed to be intentional. */
 function overrides(deny: Acl, allow: Acl): boolean {
   return (
     (deny.principal === allow.principal || deny.principal === ALL_USERS) &&

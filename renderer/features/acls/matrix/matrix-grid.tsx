@@ -11,7 +11,7 @@ import {
 import { grantReason } from '../../../domain/resource-access.tsx'
 import type { QuestionDraft } from '../question.ts'
 
-/** The operations that have a letter. A dot stands for the others. */
+/** The operations that a cell shows as a letter. A dot represents all others. */
 const LETTERED: readonly AclOperation[] = ['READ', 'WRITE', 'CREATE', 'DELETE', 'ALTER']
 const MOVES: Readonly<Record<string, readonly [number, number]>> = {
   ArrowUp: [-1, 0],
@@ -139,7 +139,7 @@ export function MatrixGrid({ question: { names, resourceType }, rows, draft, onA
   )
 }
 
-/** Each letter keeps its place, so that a column can be read downwards. */
+/** Each letter has a fixed position, so that the letters line up across rows. */
 function Letters({
   letters,
   grants,

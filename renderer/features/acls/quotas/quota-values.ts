@@ -21,13 +21,13 @@ export function formatQuota(name: QuotaName, value: number): string {
   return `${isBytes(name) ? formatBytes(value) : value}/s`
 }
 
-/** Returns the text for a field. It has a unit only if this does not round the value. */
+/** Formats a quota for an input field. Uses a unit only if no rounding is needed. */
 export function editableQuota(name: QuotaName, value: number | undefined): string {
   if (value === undefined) return ''
   return isBytes(name) && parseBytes(formatBytes(value)) === value ? formatBytes(value) : String(value)
 }
 
-/** Returns null for an empty text, and NaN for an invalid one. */
+/** Returns null for an empty string, and NaN for an invalid one. */
 export function parseQuota(name: QuotaName, text: string): number | null {
   if (text.trim() === '') return null
   const amount = text.trim().replace(/(\/s|%)$/, '')
@@ -45,7 +45,10 @@ function candidatesOf(entity: QuotaEntity): readonly QuotaEntity[] {
   )
 }
 
-/** Returns the limit of a client and the entity that sets it; null without a limit. A missing name is a name without quotas. */
+/**
+ * Returns a client's effective quota and the entity that sets it, or null if there is none. An omitted user or client
+ * id matches only default quotas.
+ */
 export type QuotaResolver = (
   client: QuotaEntity,
   name: QuotaName,

@@ -1,4 +1,4 @@
-/** Writes and reads ACLs as CSV, JSON and commands of kafka-acls.sh. */
+/** Writes and reads ACLs as CSV, JSON and kafka-acls.sh commands. */
 import Papa from 'papaparse'
 import { Acl, ANY_NAME, aclCommand, aclKey } from '#contract/acls'
 import { shellCommand } from '#contract/shell-command'

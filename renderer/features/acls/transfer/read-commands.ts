@@ -1,4 +1,4 @@
-/** Reads the ACLs that commands of kafka-acls.sh add. Source: AclCommand. */
+/** Parses `kafka-acls.sh --add` commands into ACLs. Source: AclCommand. */
 import { split } from 'shlex'
 import { AclResourceType, ANY_NAME, CLUSTER_RESOURCE, RESOURCE_FLAGS } from '#contract/acls'
 

@@ -1,5 +1,5 @@
 /**
- * Reads the entries of a pasted configuration: a properties file, YAML of Spring or Docker Compose, JSON, a Python
+ * Reads the entries of a pasted configuration: a properties file, Spring or Docker Compose YAML, JSON, a Python
  * dictionary, or the options of kcat and rpk.
  */
 import { parseAllDocuments } from 'yaml'
@@ -21,7 +21,7 @@ export function readEntries(text: string): Entries {
   return []
 }
 
-/** Replaces variables of Spring and Docker Compose with their default values. */
+/** Replaces Spring and Docker Compose variables with their default values. */
 function withDefaults(value: string): string {
   return value.replaceAll(/\$\{[\w.-]+:-?([^{}]*)\}/g, '$1')
 }
@@ -74,7 +74,7 @@ function readQuotedPairs(text: string): Entries {
   ])
 }
 
-/** YAML and JSON. The names of nested values are joined. Later documents, such as profiles of Spring, are ignored. */
+/** Reads YAML or JSON and flattens nested keys. Ignores all documents after the first, such as Spring profiles. */
 function readYaml(text: string): Entries {
   let value: unknown
   try {
@@ -82,7 +82,7 @@ function readYaml(text: string): Entries {
       .filter(({ errors }) => errors.length === 0)[0]
       ?.toJS()
   } catch {
-    return [] // another format
+    return [] // not YAML; the text has a different format
   }
   return typeof value === 'object' && value !== null ? flatten(value, '', 0) : []
 }
@@ -100,7 +100,7 @@ function flatten(value: unknown, path: string, depth: number): Entries {
       : items.flatMap((item) => flatten(item, path, depth + 1))
   }
   if (typeof value === 'object') {
-    if (path.endsWith('.tls') && Object.keys(value).length === 0) return [[`${path}.enabled`, 'true']] // a profile of rpk
+    if (path.endsWith('.tls') && Object.keys(value).length === 0) return [[`${path}.enabled`, 'true']] // an rpk profile
     return Object.entries(value).flatMap(([name, part]) =>
       flatten(part, path === '' ? name : `${path}.${name}`, depth + 1),
     )

@@ -30,7 +30,7 @@ describe('readSettings', () => {
     },
   )
 
-  it('reads client.properties of Java, and names the settings that it does not use', () => {
+  it('reads a Java client.properties, and lists the unused settings', () => {
     const settings = readSettings(`
       # production
       bootstrap.servers=kafka-1.shop.example:9093,\\
@@ -60,7 +60,7 @@ describe('readSettings', () => {
     })
   })
 
-  it('reads application.yml of Spring', () => {
+  it('reads a Spring application.yml', () => {
     const settings = readSettings(`
 spring:
   kafka:
@@ -154,7 +154,7 @@ services:
     })
   })
 
-  it('reads the settings of a cloud with a schema registry', () => {
+  it('reads the settings of a cloud service with a schema registry', () => {
     const settings = readSettings(`bootstrap.servers=pkc-1.eu.example:9092
 security.protocol=SASL_SSL
 sasl.jaas.config=org.apache.kafka.common.security.plain.PlainLoginModule required username='KEY' password='SECRET';

@@ -8,13 +8,13 @@ import {
 import { brokerEntries } from './broker-entries.ts'
 import { type Entries, readEntries } from './read-entries.ts'
 
-/** A setting of the text that the connection does not use. */
+/** A pasted setting that Loupe does not use. */
 export interface UnusedSetting {
   readonly name: string
   readonly reason: string
 }
 
-/** What a pasted text says about a connection. Missing values do not change the form. */
+/** The connection settings found in pasted text. Missing values leave the form unchanged. */
 export interface PastedSettings {
   readonly bootstrapServers: string | null
   readonly schemaRegistry: string | null
@@ -39,7 +39,7 @@ export function readSettings(text: string): PastedSettings | null {
   const eventHub = /Endpoint=sb:\/\/([^/;\s"]+)\/?;SharedAccessKeyName=[^\s"]+/.exec(text)
   const entries = eventHub === null ? readEntries(text) : eventHubEntries(eventHub[0], eventHub[1] ?? '')
   const unused: UnusedSetting[] = []
-  // The connection has one trust store and one key store. Those for the brokers replace those for the registry.
+  // The connection has one trust store and one key store. Broker settings take precedence over registry settings.
   const isForRegistry = ([name]: Entries[number]) => Number(name.includes('schema.registry.'))
   for (const [name, value] of brokerEntries(entries) ??
     entries.toSorted((a, b) => isForRegistry(b) - isForRegistry(a))) {
@@ -53,7 +53,7 @@ export function readSettings(text: string): PastedSettings | null {
   return isEmpty ? null : { ...found, unused }
 }
 
-/** A value of a template, such as `{{ API_KEY }}` or `<password>`, also in quotes within a longer value. */
+/** Matches a placeholder such as `{{ API_KEY }}` or `<password>`, even if it is quoted inside a longer value. */
 const PLACEHOLDER = /(?<=^|["':])(\$\{[\w.-]+\}|\{\{[\w -]+\}\}|<[\w -]+>)(?=$|["':])/g
 
 function readValue(key: string, value: string, found: Found): string | undefined {
@@ -79,7 +79,7 @@ function addImpliedSettings({ bootstrapServers, security }: Found, entries: Entr
   if (hasTls) security.protocol ??= security.mechanism === undefined ? 'SSL' : 'SASL_SSL'
   const region = /\.kafka(?:-serverless)?\.([\w-]+)\.amazonaws\./.exec(bootstrapServers ?? '')?.[1]
   if (region !== undefined) security.region ??= region
-  // If the text does not say more, a password is sent only with TLS.
+  // Default to TLS, so that the password is not sent in plain text.
   if (security.mechanism !== undefined) security.protocol ??= 'SASL_SSL'
 }
 
@@ -133,7 +133,7 @@ const secret =
     return undefined
   }
 
-/** Adds text in PEM format, because clients have separate settings for the key and the certificate. */
+/** Appends PEM text, because clients configure the key and the certificate separately. */
 const clientKey: Reader = (value, { secrets }) => {
   secrets.clientKey = `${secrets.clientKey ?? ''}${value}\n`
   return undefined
@@ -252,10 +252,10 @@ const READERS: Readonly<Record<string, Reader>> = {
   'basic.auth.user.info': userInfo,
 }
 
-/** The longest names are first, because the names of some settings end with the name of another. */
+/** Longest first, because some setting names are suffixes of others. */
 const KEYS = Object.keys(READERS).sort((a, b) => b.length - a.length)
 
-/** The start of names that belong to security or the network, so the connection may not work without them. */
+/** Prefixes of security and network settings. The connection may not work without these settings. */
 const IMPORTANT = /(^|\.)(sasl|ssl|tls|bearer|security|socks|proxy)\./
 
 /** Loupe finds these values itself. */

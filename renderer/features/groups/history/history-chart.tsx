@@ -24,7 +24,7 @@ export interface HistoryChartProps {
   /** Times at which the members or the offsets changed. */
   readonly changesMs: readonly number[]
   readonly menu: MomentMenu
-  /** In place of the lines, if there are none. */
+  /** Shown if there are no lines to draw. */
   readonly message: string | null
   /** Controls at the right of the title. */
   readonly controls: ReactNode

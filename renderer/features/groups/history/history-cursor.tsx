@@ -10,18 +10,20 @@ import './history.css'
 export interface HistoryCursorProps {
   readonly points: readonly GroupPoint[]
   readonly range: TimeRange
-  /** The cursor stops at these times when the pointer is near. */
+  /** The cursor snaps to these times. */
   readonly changesMs: readonly number[]
   readonly menu: MomentMenu
 }
 
-/** Distance in px at which the cursor stops at a change. */
+/** Distance in px at which the cursor snaps to a change. */
 const SNAP_PX = 6
 
-/** Steps of the arrow keys with Shift, in points. */
+/** Number of points that Shift+arrow moves the cursor. */
 const LARGE_STEP = 10
 
-/** Covers the charts. Shows the values at the pointer, or at the time that the user selects with the arrow keys. */
+/**
+ * An overlay on the charts. Shows the values at the pointer, or at the time that the user selects with the arrow keys.
+ */
 export function HistoryCursor({ points, range, changesMs, menu }: HistoryCursorProps) {
   const { timeZone } = useSettings().settings
   const [selectedMs, setSelectedMs] = useState<number | null>(null)

@@ -16,7 +16,7 @@ export interface HistoryPlotProps {
   readonly children?: ReactNode
 }
 
-/** The drawing area of one chart, with the values 0 and `top` at the right. */
+/** The drawing area of one chart, with the values 0 and `top` on the right. */
 export function HistoryPlot({ className, range, top, unit = '', changesMs, children }: HistoryPlotProps) {
   const xOf = (timeMs: number) => ((timeMs - range.fromMs) / (range.toMs - range.fromMs)) * PLOT_WIDTH
   return (

@@ -57,7 +57,7 @@ export function useMomentMenu(groupId: string): MomentMenu {
   }
 }
 
-/** The samples are not more exact than a second. */
+/** Samples have a resolution of one second. */
 function wholeSeconds(timeMs: number): number {
   return Math.floor(timeMs / 1_000) * 1_000
 }

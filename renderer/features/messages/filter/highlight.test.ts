@@ -13,7 +13,7 @@ describe('highlighted matches', () => {
     expect(highlighterFor([textCondition('Staff')], true)('STAFF staff', 'value')).toEqual([])
   })
 
-  it('are only in the key or only in the value if the condition has this subject', () => {
+  it('are limited to the key or value that the condition targets', () => {
     expect(found([condition('key = c-1')], 'c-1')).toEqual([])
     expect(found([condition('key = c-1')], 'c-1', 'key')).toEqual(['c-1'])
   })
@@ -23,7 +23,7 @@ describe('highlighted matches', () => {
     expect(found([condition(String.raw`~ c-\d\d`)], 'c-1 c-22')).toEqual(['c-22'])
   })
 
-  it('do not include expressions that could block the page', () => {
+  it('do not include expressions that could block the UI', () => {
     expect(found([condition('~ (a+)+$')], `${'a'.repeat(40)}!`)).toEqual([])
   })
 

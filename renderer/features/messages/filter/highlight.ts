@@ -57,8 +57,8 @@ function sourceOf({ operator, value }: Condition): readonly string[] {
 }
 
 /**
- * Whether the pattern has no nested repetition. Nested repetitions can take exponential time, and the page has no time
- * limit.
+ * Whether the pattern has no nested repetition. Nested repetitions can take exponential time, and the UI thread has no
+ * time limit.
  */
 function isFast(pattern: string): boolean {
   return (pattern.match(/[*+{]/g) ?? []).length <= 1

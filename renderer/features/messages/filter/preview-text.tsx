@@ -82,7 +82,7 @@ function oneLine(text: string): string {
   return text.replace(/\s/g, ' ')
 }
 
-/** Returns the offset in the payload's text at a point of the page, or null if the point is not on the text. */
+/** Returns the offset in the payload's text at a screen position, or null if the point is not on the text. */
 export function payloadOffsetAt(cell: HTMLElement, x: number, y: number): number | null {
   const content = cell.querySelector<HTMLElement>('[data-start]')
   const caret = document.caretPositionFromPoint(x, y)

@@ -19,7 +19,7 @@ export function decodeBase64(base64: string): Uint8Array<ArrayBuffer> {
   return bytes
 }
 
-/** Returns a part of the bytes. Decodes only this part, because decoding megabytes blocks the page. */
+/** Returns a part of the bytes. Decodes only this part, because decoding megabytes blocks the UI. */
 export function decodeBase64Range(base64: string, start: number, length: number): Uint8Array<ArrayBuffer> {
   const groupStart = Math.floor(start / 3) // 3 bytes are 4 characters
   const groupEnd = Math.ceil((start + length) / 3)

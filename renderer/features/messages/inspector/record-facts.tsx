@@ -156,10 +156,10 @@ function PayloadFact({ label, name, payload, what, fileName, children }: Payload
   )
 }
 
-/** Maximum number of characters shown of a closed key or header. */
+/** Maximum number of characters shown for a collapsed key or header. */
 const MAX_CHARACTERS = 200
 
-/** Maximum number of bytes shown of a closed binary key or header. */
+/** Maximum number of bytes shown for a collapsed binary key or header. */
 const MAX_BYTES = 32
 
 function PayloadStart({ payload }: { readonly payload: Payload }) {

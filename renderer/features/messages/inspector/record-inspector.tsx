@@ -46,7 +46,7 @@ export function RecordInspector({ topic, row, onEditAsNew }: RecordInspectorProp
   )
 }
 
-/** Larger values are loaded completely only on request, because the page needs several times their size as memory. */
+/** Larger values are loaded completely only on request, because the UI needs several times their size in memory. */
 const MAX_AUTOMATIC_BYTES = MAX_VALUE_BYTES
 
 function LoadedRecord({

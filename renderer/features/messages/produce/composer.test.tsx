@@ -17,7 +17,7 @@ const text = (content: string): Payload => ({
   undecodedReason: null,
 })
 
-/** A composer for a topic that no other test uses, with the records that it sent. */
+/** A Produce panel for a topic that no other test uses, with the records that it sent. */
 async function open(
   topic: string,
   change: { readonly fail?: AppError; readonly copy?: Partial<RecordDetail> } = {},
@@ -105,7 +105,7 @@ describe('the composer', () => {
     const { screen, sent } = await open('templates')
     const key = screen.getByRole('combobox', { name: 'Key', exact: true })
     await key.fill('')
-    await userEvent.type(key, '{{{{u') // two braces
+    await userEvent.type(key, '{{{{u') // the test keyboard types `{{` as one brace
     await expect.element(screen.getByRole('option', { name: /^uuid/ })).toBeVisible()
     await userEvent.keyboard('{Tab}')
     await expect.element(key).toHaveValue('{{uuid}}')
@@ -169,7 +169,7 @@ describe('the composer', () => {
     await expect.element(key).toHaveValue('k')
   })
 
-  it('does not ask before a copy replaces a sent message, also after its mode was changed and restored', async () => {
+  it('replaces a sent message with a copy without asking, even after switching its mode and back', async () => {
     const { screen } = await open('sent')
     await screen.getByRole('button', { name: /^Send/ }).first().click()
     await expect.element(screen.getByRole('status')).toMatchTextContent(/Stored/)

@@ -29,7 +29,7 @@ import { type Sender, useSend } from './use-send.ts'
 import { ValueEditor } from './value-editor.tsx'
 import './produce.css'
 
-/** Produces one message, or many from a template. */
+/** The Produce panel. Sends one record, or many from a template. */
 export function Composer(props: ComposerProps) {
   const { draft, setDraft } = useDraft(useConnectionId(), props.topic)
   const modes = (
@@ -221,7 +221,7 @@ function useMessageForm({ topic, onSent }: ComposerProps) {
 
 type MessageForm = ReturnType<typeof useMessageForm>
 
-/** The result of the last message. It is next to the button Send. */
+/** The result of the last message. It is next to the Send button. */
 function Outcome({ sender }: { readonly sender: Sender }) {
   const { stored } = sender
   return (

@@ -15,8 +15,8 @@ import { EMPTY_DRAFT, hasContent, hasSameContent, type ProduceDraft } from './dr
 const MAX_DRAFTS = 50
 
 /**
- * Maximum size of a stored draft in characters, because each change writes all drafts. Larger drafts are kept until the
- * page closes.
+ * Maximum size of a stored draft in characters, because each change writes all drafts. Larger drafts are kept only in
+ * memory.
  */
 const MAX_STORED_CHARACTERS = 500_000
 

@@ -1,4 +1,4 @@
-/** The draft of a message in the composer. */
+/** The draft of a message in the Produce panel. */
 
 import type { Payload, RecordDetail } from '#contract/messages'
 import type { Compression, EncodingSchema, RunKeys } from '#contract/producing'
@@ -54,7 +54,7 @@ export interface ProduceDraft {
   readonly fillsTemplates: boolean
   /** Number of records sent from this draft, for `{{seq}}`. */
   readonly sentCount: number
-  /** Whether the composer produces many records. */
+  /** Whether the Produce panel produces many records. */
   readonly isMany: boolean
   readonly many: ManySettings
 }
@@ -80,7 +80,7 @@ export const EMPTY_DRAFT: ProduceDraft = {
   many: { ratePerSecond: 100, total: 1_000, distribution: 'zipf', count: 100, prefix: 'key-', seed: 1 },
 }
 
-/** Larger payloads of a copied record are not opened in an editor, because this would block the page. */
+/** Larger payloads of a copied record are not opened in an editor, because this would block the UI. */
 export const MAX_EDITED_BYTES = 512 * 1024
 
 /** Selects the loaded schemas of the key and value. */
@@ -160,12 +160,12 @@ function payloadDraft(payload: Payload, name: string): PayloadDraft {
   const schema = schemaOf(payload)
   if (schema !== null && text !== null) return { ...EMPTY_PAYLOAD, text, schema }
   const bytes = Uint8Array.from(atob(base64 ?? ''), (character) => character.charCodeAt(0))
-  // The text can have different bytes than the record, for example if the record was decoded as a number.
+  // Encoding the text may not reproduce the original bytes, for example if the payload was decoded as a number.
   if (text !== null && textOfBytes(bytes) === text) return { ...EMPTY_PAYLOAD, text, schema: null }
   return { ...EMPTY_PAYLOAD, mode: 'hex', hex: hexOfBytes(bytes) }
 }
 
-/** Returns null if the payload has no schema, or if its schema cannot be selected in the composer. */
+/** Returns null if the payload has no schema, or if its schema cannot be selected in the Produce panel. */
 function schemaOf({ schema, protoSchema }: Payload): DraftSchema | null {
   if (protoSchema !== undefined) return protoSchema
   if (schema === undefined || schema.isInHeader || typeof schema.key !== 'number') return null

@@ -194,7 +194,7 @@ function RunButtons({ control, onStart }: { readonly control: RunControl; readon
   )
 }
 
-/** The number, size and duration of the run that Start begins. */
+/** The record count, size and duration of the next run. */
 function Plan({ draft, valueBytes }: { readonly draft: ProduceDraft; readonly valueBytes: number }) {
   const { total, ratePerSecond, distribution, count, prefix } = draft.many
   return (

@@ -75,7 +75,7 @@ interface TagColumn {
   readonly isTime: boolean
 }
 
-/** Returns the template values of a text. Each value has the name of its JSON field. */
+/** Returns one column per template expression, named after its JSON field. */
 function columnsOf(template: string): readonly TagColumn[] {
   return templateTags(template)
     .filter(({ problem, start, end }) => problem === null && template.slice(start, end) !== '{{key}}')

@@ -29,7 +29,7 @@ export interface PayloadSchemaState {
   readonly load: () => Promise<DraftSchema | null>
 }
 
-/** Returns the `.proto` files with which the page decodes this part of the records. */
+/** Returns the `.proto` files that the message browser uses for the key or value. */
 export function useProtoSchema(part: SchemaPart): ProtoSchema | undefined {
   const format = useFilterActions().formats[part]
   return typeof format === 'object' ? format : undefined
@@ -75,7 +75,7 @@ function latestQuery(client: AppClient, id: ConnectionId, queries: QueryClient, 
   }
 }
 
-/** The name of the strategy with which serializers select this subject. */
+/** Returns the subject name strategy that produces this subject. */
 export function strategyOf(subject: string, topic: string, part: SchemaPart): string {
   if (subject === defaultSubject(topic, part)) return 'TopicNameStrategy'
   return subject.startsWith(`${topic}-`) ? 'TopicRecordNameStrategy' : 'RecordNameStrategy'

@@ -32,7 +32,7 @@ export interface Preparation {
   readonly record: PreparedRecord
   readonly key: PreparedPayload
   readonly value: PreparedPayload
-  /** The key, the value and the headers, with their names. */
+  /** Total size of the key, the value and the headers, including header names. */
   readonly sizeBytes: number
   readonly problems: readonly Problem[]
 }
@@ -53,7 +53,8 @@ export function prepareRecord(draft: ProduceDraft, values: TemplateValues): Prep
     return result
   }
   const context = { ...values, index: sentCount, key: '' }
-  // A blank key is null, so that records without a key are distributed over the partitions. `empty` is a mode of its own.
+  // A blank key is null, so that records without a key are distributed over the partitions. The `empty` mode sends an
+  // empty key.
   const isKeyBlank = draft.key.mode === 'text' && draft.key.text === ''
   const key = prepare(isKeyBlank ? { ...draft.key, mode: 'null' } : draft.key, 'key', context)
   const keyText = key.input.type === 'text' ? key.input.text : ''

@@ -68,7 +68,7 @@ function latencyText(ms: number | null): string {
 /** Maximum number of bars. More bars would be too narrow. */
 const MAX_BARS = 24
 
-/** The records of each partition. Frequent keys cause a skew. */
+/** The record count per partition. Hot keys cause skew. */
 function PartitionBars({
   run: { partitionCounts, storedCount, failedCount, error },
 }: {

@@ -45,7 +45,7 @@ export function SchemaPicker(props: SchemaPickerProps) {
 }
 
 const NO_SUBJECT = ''
-/** A subject cannot contain control characters. */
+/** Cannot collide with a subject, because subject names contain no control characters. */
 const PROTO_FILES = '\tfiles'
 
 function SchemaForm(
@@ -74,7 +74,7 @@ function SchemaForm(
   const own = subjects.filter((name) => name.startsWith(`${topic}-`) || name === defaultSubject(topic, part))
   const options = [...own, ...subjects.filter((name) => !own.includes(name))]
   return (
-    // The panel takes the focus, because the list of subjects opens when its field has the focus.
+    // Focus the panel instead of the field, because focusing the field would open the subject list.
     <div className="schema-picker" data-autofocus tabIndex={-1}>
       <SelectField
         label="Subject"

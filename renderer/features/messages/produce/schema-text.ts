@@ -1,4 +1,4 @@
-/** What the service knows about a text with a schema: its structure, a sample, and its first problem. */
+/** Queries for editing a payload that uses a schema: its structure, an example, and its first validation error. */
 import { useDebouncedValue } from '@mantine/hooks'
 import { useQuery } from '@tanstack/react-query'
 import { templateTags } from '#contract/template'
@@ -11,7 +11,7 @@ import { type DraftSchema, encodingOf } from './draft.ts'
 /** Delay after the last change before a text is checked. */
 const CHECK_DELAY_MS = 300
 
-/** Texts are long, and a result is only useful until the next change. */
+/** Cache results only briefly: payloads are large, and each edit makes the result obsolete. */
 const CHECK_KEPT_MS = 5_000
 
 /** Longer texts are checked only when they are sent. */

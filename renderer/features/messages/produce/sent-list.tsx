@@ -15,7 +15,7 @@ export interface SentListProps {
   readonly onClear: () => void
 }
 
-/** The messages that were sent from this composer, newest first. */
+/** The messages that were sent from this Produce panel, newest first. */
 export function SentList(props: SentListProps) {
   const { entries, onClear } = props
   return (

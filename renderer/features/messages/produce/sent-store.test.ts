@@ -29,7 +29,7 @@ describe('the stored list of sent messages', () => {
     ])
   })
 
-  it('keeps the content of the newest entries of the last topic', () => {
+  it('keeps the content of the newest entries for the most recent topic', () => {
     const entries = Array.from({ length: 5 }, (_, at) => entry(9 - at, 'x'.repeat(200_000)))
     const stored = new Map(
       storedEntries(

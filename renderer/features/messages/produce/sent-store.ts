@@ -109,7 +109,7 @@ export function storedEntries(all: SentEntries): readonly (readonly [string, rea
     .map(([name, entries]) => {
       const kept = entries.flatMap((entry) => {
         const small = { ...entry, record: null, draft: null }
-        // The text of a large record would take time.
+        // Serializing a large record would be slow.
         const isLarge = entry.sizeBytes > MAX_STORED_CHARACTERS
         return !isLarge && fits(entry) ? [entry] : fits(small) ? [small] : []
       })

@@ -6,7 +6,7 @@ import { draftOf, type ProduceDraft } from './draft.ts'
 import { useDraft } from './draft-store.ts'
 
 export interface CopyToDraft {
-  /** Copies a record to the composer. Asks for confirmation if this replaces a message that was not sent. */
+  /** Copies a record to the Produce panel. Asks for confirmation if this replaces a message that was not sent. */
   readonly editAsNew: (record: RecordDetail) => void
   /** Render it on the page. */
   readonly dialog: ReactNode

@@ -24,7 +24,7 @@ export interface RunControl {
   readonly stop: () => void
 }
 
-/** Starts and controls the run of a topic. The run continues when the composer closes. */
+/** Starts and controls the run of a topic. The run continues when the Produce panel closes. */
 export function useRun(topic: string): RunControl {
   const client = useClient()
   const connectionId = useConnectionId()

@@ -14,7 +14,7 @@ import type { Preparation } from './prepare-record.ts'
 import { type SentList, sentEntryOf } from './sent-store.ts'
 
 /**
- * The confirmations of the user by topic, until the page closes. The service checks the confirmation of every record.
+ * Caches the user's confirmation for each topic until the window closes. The service still checks it for every record.
  */
 const confirmations = new Map<string, string | undefined>()
 
@@ -22,7 +22,7 @@ const CANCELLED = 'Cancelled. If the broker already received the record, it may 
 
 export interface SendRequest {
   readonly prepared: Pick<Preparation, 'record' | 'sizeBytes'>
-  /** The draft to restore if the broker rejects the message; null for a repeated message. */
+  /** The draft to restore if the broker rejects the record. Null for a resend. */
   readonly draft: ProduceDraft | null
 }
 
@@ -37,7 +37,8 @@ export interface Sender {
 }
 
 /**
- * Sends records after the required confirmation, and lists the results. A request continues when the composer closes.
+ * Sends records after the required confirmation, and lists the results. Closing the Produce panel does not cancel the
+ * request.
  */
 export function useSend(topic: string, sent: SentList): Sender {
   const connectionId = useConnectionId()

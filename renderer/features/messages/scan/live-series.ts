@@ -11,7 +11,7 @@ export interface LiveSample {
 export const SAMPLE_INTERVAL_MS = 1_000
 const MAX_SAMPLES = 181
 
-/** The rate is the average of this time. */
+/** The rate is averaged over this period. */
 const RATE_SPAN_MS = 4_000
 
 /** A live tail starts with existing records. They are read within this time, and are not part of the rate. */

@@ -4,14 +4,14 @@ import { compileRowTest } from './row-test.ts'
 import { EMPTY_SCAN, resume, type ScanModel } from './scan-model.ts'
 import { NEWEST_RECORDS } from './scan-request.ts'
 
-/** The loaded rows that fulfil the conditions of the next scan. */
+/** The loaded rows that satisfy the conditions of the next scan. */
 interface MatchingRows {
   readonly rows: readonly RecordPreview[]
   /** Whether these are all matches in the part of the range that was read. */
   readonly isComplete: boolean
 }
 
-/** Returns null if the page cannot test the conditions. */
+/** Returns null if only the service can evaluate the conditions. */
 export function matchingRows(
   rows: readonly RecordPreview[],
   before: ScanInput,
@@ -31,7 +31,7 @@ export function matchingRows(
   return { rows: kept, isComplete }
 }
 
-/** A scan that continues with more conditions: its loaded matches, and the ranges to read. */
+/** The state for continuing a scan with added conditions: the matches so far, and the unread ranges. */
 export interface Continuation {
   readonly model: ScanModel
   readonly ranges: readonly ScanRange[]
@@ -60,7 +60,7 @@ export function continueNarrowed(model: ScanModel, before: ScanInput, next: Scan
   }
 }
 
-/** Continues a live tail with other conditions at its last offsets, so that no record is missing. */
+/** Continues a live tail from its last offsets after the conditions change, so that no record is missed. */
 export function continueLive(model: ScanModel, before: ScanInput, next: ScanInput): Continuation | null {
   const nextOffsets = new Map(model.rest.map(({ partition, from }) => [partition, from]))
   // The next scan reads later rows again.

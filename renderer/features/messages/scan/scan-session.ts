@@ -1,7 +1,7 @@
 /**
  * The scan of one open tab. It continues while the user views another tab, and keeps its records. The page is updated
- * at most a few times per second. A paused scan receives no events: the stream's credit stops the service, and no
- * record is lost.
+ * at most a few times per second. A paused scan receives no events: flow control pauses the service, and no record is
+ * lost.
  */
 import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
@@ -23,7 +23,7 @@ export interface ScanSnapshot {
   /** Rows of the previous scan, shown at the start of this scan. */
   readonly staleRows: readonly RecordPreview[]
   /**
-   * Whether the stale rows fulfil the new conditions. If so, they are shown until this scan has found the same number
+   * Whether the stale rows satisfy the new conditions. If so, they are shown until this scan has found the same number
    * of rows.
    */
   readonly areStaleRowsMatches: boolean
@@ -41,7 +41,7 @@ const IDLE: ScanSnapshot = {
 }
 
 export interface ScanStart {
-  /** A scan with another key replaces the current scan. */
+  /** A scan with a different key replaces the current scan. */
   readonly key: string
   /** Scans that differ only in their conditions have the same range key. */
   readonly rangeKey: string
@@ -59,7 +59,7 @@ export class ScanSession {
 
   /**
    * Starts a scan, unless the current scan has the same key. If only the conditions have changed, the loaded rows that
-   * fulfil them are shown immediately.
+   * satisfy them are shown immediately.
    */
   show(client: AppClient, { key, rangeKey, input }: ScanStart): void {
     if (key === this.#key) return

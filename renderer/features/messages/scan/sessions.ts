@@ -6,7 +6,7 @@ import { ScanSession } from './scan-session.ts'
 const MAX_SESSIONS = 12
 
 const sessions = new Map<string, ScanSession>()
-/** The masking with which the sessions have read their records. */
+/** Identifies the masking rules that applied when the sessions read their records. */
 let sessionsMaskingKey = ''
 
 onTabClosed((path) => {

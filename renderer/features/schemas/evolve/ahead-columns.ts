@@ -6,7 +6,7 @@ export interface AheadColumn {
   readonly countOf: (group: GroupBehind) => number
 }
 
-/** Each of the latest versions has a column. The other versions have one column together. */
+/** Number of recent versions that get their own column. Older versions share one column. */
 const OWN_COLUMNS = 2
 
 /** Returns one column for the lag if no version is known. */

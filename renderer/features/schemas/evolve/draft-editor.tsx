@@ -20,7 +20,7 @@ export interface DraftEditorProps {
 /** Maximum number of versions in the menu. */
 const MAX_LISTED_VERSIONS = 20
 
-/** 0 shows no changes. */
+/** The version number that turns off the diff. */
 const HIDDEN = 0
 
 const asVersion = (value: unknown) => (typeof value === 'number' ? value : null)

@@ -5,7 +5,7 @@ import { editedRange, moveRange, tokenAt } from '../text-range.ts'
 import type { Evolution } from './use-evolution.ts'
 import { problemsInForce } from './verdict-text.ts'
 
-/** The syntax error of the draft, or the reasons why it breaks the level in force. */
+/** The syntax error of the draft, or the reasons why it breaks the effective compatibility level. */
 export function draftProblems(evolution: Evolution): readonly TextProblem[] {
   const { check } = evolution
   if (check === undefined) return []
@@ -22,7 +22,7 @@ export function draftProblems(evolution: Evolution): readonly TextProblem[] {
   })
 }
 
-/** Returns the place in the current text. Null if the text at this place has changed, or only the version has it. */
+/** Returns the range in the current text. Null if that text has changed, or exists only in the registered version. */
 export function rangeOfProblem(
   evolution: Evolution,
   { position }: Pick<CompatibilityProblem, 'position'>,
@@ -31,7 +31,7 @@ export function rangeOfProblem(
   return currentRange(evolution, tokenAt(evolution.check.draft.text, position))
 }
 
-/** Returns a function that corrects the draft, or null if there is no correction for the current text. */
+/** Returns a function that corrects the draft, or null if there is no fix for the current text. */
 export function fixOf(evolution: Evolution, { fix }: CompatibilityProblem): (() => void) | null {
   const { check, draft, setText } = evolution
   if (fix === null || check === undefined) return null

@@ -25,7 +25,7 @@ export interface Evolution {
   readonly nextVersion: number
   /** The latest active version; undefined for a new subject. */
   readonly latest: SchemaVersion | undefined
-  /** The level in force. */
+  /** The effective compatibility level. */
   readonly level: CompatibilityLevel
   /** The last result. Its draft can be older than `draft`. Undefined until the first result. */
   readonly check: CheckedDraft | undefined
@@ -41,7 +41,7 @@ export function useEvolution(request: {
   readonly subject: string
   readonly versions: readonly SchemaVersion[] | undefined
   readonly level: CompatibilityLevel | undefined
-  /** False does not check the draft. */
+  /** False disables the compatibility check. */
   readonly isActive: boolean
 }): Evolution | null {
   const { subject, versions, level = 'BACKWARD', isActive } = request

@@ -73,7 +73,7 @@ describe('verdictOf', () => {
   })
 })
 
-it('problemsInForce returns the same problem of several versions once', () => {
+it('problemsInForce reports a problem once if several versions share it', () => {
   const problems = [problem(2, 'Same.'), problem(1, 'Same.'), problem(1, 'Other.')]
   expect(problemsInForce(evolution(valid(problems))).map(({ message }) => message)).toEqual([
     'Same.',
@@ -89,7 +89,7 @@ it.each([
   expect(shortReason(message)).toBe(expected)
 })
 
-it('reasonOf counts different reasons, and all problems if some are not listed', () => {
+it('reasonOf counts distinct reasons, or all problems if the list is truncated', () => {
   const problems = [problem(2, 'A is new.'), problem(1, 'A is new.'), problem(1, 'B is new.')]
   expect(reasonOf({ level: 'FULL', problemCount: 3, problems })).toBe('A is new, and 1 more')
   expect(reasonOf({ level: 'FULL', problemCount: 250, problems })).toBe('A is new, and 249 more')

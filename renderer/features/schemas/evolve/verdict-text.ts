@@ -1,4 +1,4 @@
-/** The answer to the question whether the registry accepts a draft. */
+/** Texts that explain whether the registry would accept a draft. */
 import type { CompatibilityProblem, LevelCheck } from '#contract/schemas'
 import type { StateTone } from '../../../ui/badge.tsx'
 import { breakText, LEVEL_EXPLANATIONS, LEVEL_LABELS } from '../schema-text.ts'
@@ -39,7 +39,7 @@ export function verdictOf(evolution: Evolution): Verdict {
   return { tone: 'good', title: `${version} can be registered`, text: LEVEL_EXPLANATIONS[level] }
 }
 
-/** Returns the problems of the level in force, one for each place and reason. */
+/** Returns the problems of the effective compatibility level, one for each position and reason. */
 export function problemsInForce({ check, level }: Evolution): readonly CompatibilityProblem[] {
   if (check?.result.type !== 'valid') return []
   const problems = check.result.levels.find((one) => one.level === level)?.problems ?? []

@@ -15,7 +15,7 @@ export interface VerdictProps {
 
 const MAX_FIXES = 3
 
-/** Whether the registry accepts the draft, and corrections. */
+/** Shows whether the registry would accept the draft, and suggests fixes. */
 export function Verdict({ evolution, goTo }: VerdictProps) {
   const { check, error, retry } = evolution
   if (error !== null) {

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { formatJson, type JsonNode } from '../../../../lib/json-lossless.ts'
 
-/** Maximum number of nested references, unions and required objects. Recursive types end there. */
+/** Maximum number of nested references, unions and required objects. This stops recursive types. */
 const MAX_DEPTH = 6
 
 /** The keywords that the form uses. Nested schemas are checked when the form shows them. */
@@ -27,7 +27,7 @@ const Keywords = z
 
 /** One type of a field. */
 export interface FieldType extends z.infer<typeof Keywords> {
-  /** A type of JSON Schema, `enum`, or `any` if the form has no control for the type. */
+  /** A JSON Schema type, `enum`, or `any` if the form has no control for the type. */
   readonly kind: string
 }
 
@@ -82,7 +82,7 @@ const EMPTY_VALUES: Readonly<Record<string, string>> = {
   array: '[]',
 }
 
-/** Returns the JSON text of a small value of a type. Objects have only their required fields. */
+/** Returns the JSON text of a minimal value of a type. Objects have only their required fields. */
 export function initialText(type: FieldType | undefined, root: unknown, depth = 0): string {
   if (type === undefined || type.kind === 'null' || depth > MAX_DEPTH) return 'null'
   const example = type.examples?.[0] ?? type.enum?.[0]

@@ -10,7 +10,7 @@ import { type FieldType, hasType, initialText, labelOf, typesOf } from './field-
 import { ScalarInput } from './scalar-input.tsx'
 
 interface ValueProps {
-  /** The schema of the whole text, and its first problem. */
+  /** The root schema and the first validation error in the JSON document. */
   readonly form: { readonly root: unknown; readonly problem: TextProblem | null }
   /** For example `value.items[0].price`. */
   readonly path: string
@@ -29,7 +29,7 @@ export interface FormFieldProps extends ValueProps {
 export function FormField({ label, schema, node, onRemove, ...props }: FormFieldProps) {
   const { form, path, onChange } = props
   const types = typesOf(schema, form.root)
-  // The branch stays selected while the user types an incomplete value.
+  // Keep the selected union type while the user types an incomplete value.
   const [selected, setSelected] = useState<number | null>(null)
   const index = selected ?? branchOf(node, types)
   const type = types[index] ?? { kind: 'any' }
@@ -90,7 +90,7 @@ export function FormField({ label, schema, node, onRemove, ...props }: FormField
   )
 }
 
-/** Returns the branch of the value, or else the first branch that is not null. */
+/** Returns the index of the union type that matches the value, or of the first non-null type. */
 function branchOf(node: JsonNode | undefined, types: readonly FieldType[]): number {
   const index = types.findIndex((type) => node !== undefined && hasType(node, type))
   return index >= 0
@@ -180,7 +180,7 @@ function ArrayItems({ form, path, type, node: { items }, onChange }: NestedProps
   return (
     <>
       {items.map((item, index) => (
-        // Items move when an item is removed, so the key resets their selected branches.
+        // The React key includes the length, so removing an item resets the selected union types.
         <FormField
           key={`${index} of ${items.length}`}
           form={form}

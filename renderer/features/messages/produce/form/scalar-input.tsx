@@ -34,7 +34,7 @@ export function ScalarInput({ path, type, node, onChange }: ScalarInputProps) {
     return <SelectField ariaLabel={path} value={source} options={options} onChange={onChange} />
   }
   const value = node.type === 'string' ? node.value : source
-  // An input would remove line breaks.
+  // A single-line input would remove line breaks.
   if ((type.kind !== 'string' && !isNumeric(type)) || /[\r\n]/.test(value))
     return (
       <>

@@ -19,7 +19,7 @@ export interface ValueFormProps {
 export function ValueForm({ text, textSchema, problem, onChange }: ValueFormProps) {
   const root = useMemo((): unknown => JSON.parse(textSchema), [textSchema])
   const parsed = useMemo(() => (text.trim() === '' ? null : parseJson(text)), [text])
-  // A text from another source, such as a copied record, resets the selected branches of unions.
+  // An external change, such as a copied record, resets the selected union types.
   const [shown, setShown] = useState({ text, revision: 0 })
   if (shown.text !== text) setShown({ text, revision: shown.revision + 1 })
   if (parsed?.isOk === false)
