@@ -24,7 +24,7 @@ export function isBudgetsSection(name: string): name is BudgetsSection {
 /** Units of rates. A rate must be at least the budget. */
 const RATE_UNITS: ReadonlySet<Metric['unit']> = new Set(['records/s', 'frames/s', '×'])
 
-const PAGE_TITLE = '# Speed of the page'
+const PAGE_TITLE = '# Speed of the app'
 
 /** Returns the page with the new results of one benchmark. The other sections do not change. */
 export function updateBudgetsPage(

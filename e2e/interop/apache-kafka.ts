@@ -1,4 +1,4 @@
-/** Runs the page tests of `e2e/kafka` with a cluster of Apache Kafka, which is started from its published jars. */
+/** Runs the UI tests in `e2e/kafka` against an Apache Kafka cluster, which is started from its published jars. */
 import fs from 'node:fs'
 import net from 'node:net'
 import path from 'node:path'
@@ -19,10 +19,10 @@ type ServerConfig = Readonly<Record<string, string | number>>
 const POLL_INTERVAL_MS = 300
 
 export const apacheKafkaProgram: Program = {
-  name: 'Loupe’s pages with Apache Kafka',
+  name: 'Loupe’s UI with Apache Kafka',
   toolchain: 'java',
   package: 'kafka',
-  checks: 'the pages find, tail, produce and export records of an Apache Kafka cluster',
+  checks: 'the app finds, tails, produces and exports records on an Apache Kafka cluster',
   limitMs: 420_000,
   missingReason: () => findChromium().reason ?? null,
   run: async (run) => {
@@ -30,7 +30,7 @@ export const apacheKafkaProgram: Program = {
   },
 }
 
-/** Runs one file of `e2e/kafka`. */
+/** Runs one spec file in `e2e/kafka`. */
 export async function runPageTests(
   { commands }: Run,
   spec: string,
@@ -44,7 +44,10 @@ export async function runPageTests(
   })
 }
 
-/** Starts as many brokers as `run` has. The first broker is also the controller. Returns the bootstrap servers. */
+/**
+ * Starts an Apache Kafka cluster of the same size as the Loupe cluster in `run`. The first broker is also the
+ * controller. Returns the bootstrap servers.
+ */
 export async function startApacheKafka(
   run: Run,
   configure: (config: ServerConfig) => ServerConfig = (config) => config,
@@ -102,13 +105,13 @@ function serverConfig(
   }
 }
 
-/** The time limit of the program ends the wait. */
+/** Waits until the brokers are up, or until the test program times out. */
 async function waitForBrokers(run: Run, nodes: readonly StartedCommand[]): Promise<void> {
   let hasEnded = false
   for (const node of nodes) void node.whenEnded.then(() => (hasEnded = true))
   await withLoupeClient(run, async ({ admin }) => {
     while (true) {
-      const cluster = await admin.describeCluster({ timeoutMs: 2_000 }).catch(() => null) // it may still start
+      const cluster = await admin.describeCluster({ timeoutMs: 2_000 }).catch(() => null) // it may still be starting
       if (cluster?.brokers.length === run.brokers) return
       if (hasEnded) throw new CheckFailure('a broker of Apache Kafka ended early')
       await sleep(POLL_INTERVAL_MS)

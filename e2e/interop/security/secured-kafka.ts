@@ -14,7 +14,7 @@ import { addUser, compareAccess, USER } from './compare-access.ts'
 import { startRealm } from './kerberos-realm.ts'
 
 const MODULES = 'org.apache.kafka.common.security'
-/** Clients of the listeners without TLS prepare both clusters. */
+/** The test sets up both clusters over PLAINTEXT, so ANONYMOUS is a super user. */
 const CONFIGS = { 'super.users': 'User:ANONYMOUS', 'delegation.token.secret.key': 'interop' }
 
 interface Clusters {
@@ -40,12 +40,12 @@ export const securedKafkaPrograms: readonly Program[] = [
     }),
   },
   {
-    name: 'Secured Apache Kafka: pages',
+    name: 'Secured Apache Kafka: UI',
     toolchain: 'java',
     package: 'kafka',
     limitMs: 900_000,
     checks:
-      'with one broker: the pages connect and read records with mutual TLS, PLAIN, SCRAM and OAUTHBEARER, and explain wrong settings',
+      'one broker: the app reads records with mutual TLS, PLAIN, SCRAM and OAUTHBEARER, and reports invalid settings',
     missingReason: () => findChromium().reason ?? null,
     run: withClusters(testConnections),
   },
