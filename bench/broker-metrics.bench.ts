@@ -20,13 +20,13 @@ import type { Metric } from './metric.ts'
 
 const METRICS_CODE = /broker\/metrics\/|request-timing|replica-metrics|mbeans|perf\/observe/
 const SAMPLE_COUNT = 36
-/** Each load runs for this time before the profile starts, so that V8 has optimized the code, and then again. */
+/** How long each load runs: once to warm up V8, and once more while it is profiled. */
 const LOAD_MS = 8_000
 const LOADS = [
   { name: 'one record per request', count: 40_000, settings: ['-X', 'batch.num.messages=1'] },
   { name: 'default batches', count: 200_000, settings: [] },
 ]
-/** Limits the disk space of the loads. */
+/** Limits the disk space that the benchmark uses. */
 const RETENTION = {
   'log.segment.bytes': '100000000',
   'log.retention.bytes': '100000000',
@@ -67,7 +67,7 @@ export async function run(): Promise<readonly Metric[] | null> {
   }
 }
 
-/** A slow disk makes the requests much longer than the work of the client. */
+/** Uses a slow disk, so that broker latency dominates the client's own overhead. */
 async function comparePercentiles({ bootstrap, supervisor }: RunningCluster): Promise<Metric[]> {
   const client = new KafkaClient({ bootstrapServers: [bootstrap], clientId: 'bench', runtime: systemRuntime })
   await client.admin.createTopics([{ name: 'load', partitionCount: 1, replicationFactor: 1 }])
@@ -132,7 +132,7 @@ async function percentileRatios(
   ]
 }
 
-/** The CPU time of the app and the node together, as a rate for one sample every 10 seconds. */
+/** Measures the combined CPU time that the app and the node use per second, when sampling every 10 seconds. */
 async function measureSampling(
   { bootstrap, supervisor }: RunningCluster,
   dataDirectory: string,
@@ -192,7 +192,7 @@ async function profileWorker(task: () => Promise<void>): Promise<Profiler.Profil
   return profile
 }
 
-/** The percentage of busy samples in the code of the metrics, and in the functions that it calls. */
+/** The percentage of non-idle profiler samples that fall in the metrics code, including the functions that it calls. */
 function shareOfMetrics({ nodes }: Profiler.Profile): number {
   const called = new Set<number>()
   let busyCount = 0

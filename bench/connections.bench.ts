@@ -47,7 +47,7 @@ export async function run(): Promise<readonly Metric[]> {
   isOver = true
   await listener.close()
   const [, value = Number.NaN] = waitsMs.toSorted((a, b) => a - b)
-  const metric = `${CLIENT_COUNT} new connections, turns of ${TURN_MS} ms, longest wait (median of ${RUNS})`
+  const metric = `time to accept ${CLIENT_COUNT} connections with ${TURN_MS} ms event loop delay (median of ${RUNS})`
   return [{ metric, unit: 'ms', value }]
 }
 

@@ -86,7 +86,7 @@ function decodeSeconds(schema: SchemaText): number {
   const decodeAll = () => {
     for (let index = 0; index < DECODED_RECORDS; index += 1) codec.decode(payload)
   }
-  decodeAll() // compiles the functions
+  decodeAll() // warms up the JIT compiler
   const before = process.threadCpuUsage()
   decodeAll()
   const { user, system } = process.threadCpuUsage(before)

@@ -26,7 +26,7 @@ const START_S = 1_700_000_000 - (1_700_000_000 % 3_600)
 const HOUR_S = 3_600
 const DAY_S = 24 * HOUR_S
 const DAY_COUNT = 30
-/** Number of days at the end whose samples are not summarized. */
+/** Number of recent days whose samples are kept at full resolution. */
 const DETAILED_DAY_COUNT = 7
 const SUMMARY_S = 60
 const SAMPLE_S = SAMPLE_INTERVAL_MS / 1_000

@@ -1,4 +1,4 @@
-/** Measures the Metrics page with 300 series of 24 hours. */
+/** Measures the Metrics page with 24 hours of data for 300 series. */
 import { spawn } from 'node:child_process'
 import { once } from 'node:events'
 import fs from 'node:fs'

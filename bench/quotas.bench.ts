@@ -7,7 +7,10 @@ import { apiVersions } from '#broker/wire/generated/api-versions'
 import { fetch } from '#broker/wire/generated/fetch'
 import type { Metric } from './metric.ts'
 
-/** A client may use the quota of a whole window at once, so the measurement covers whole windows and starts between two bursts. */
+/**
+ * A client can use a whole window's quota in one burst. So the measurement starts between two bursts and covers whole
+ * windows.
+ */
 const WINDOW_MS = 11_000
 const WARM_UP_MS = 1.5 * WINDOW_MS
 const MEASURED_MS = 12 * WINDOW_MS

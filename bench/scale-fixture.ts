@@ -1,4 +1,6 @@
-/** A large, reproducible cluster content: many topics and groups, a long topic, a huge value, and extreme numbers. */
+/**
+ * Reproducible test data for a large cluster: many topics and groups, a long topic, a huge value, and extreme numbers.
+ */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'

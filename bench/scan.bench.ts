@@ -51,8 +51,8 @@ export async function run(): Promise<readonly Metric[] | null> {
 }
 
 /**
- * Runs the tasks in turns and compares their median times. The elapsed time needs an idle machine. The CPU time of this
- * thread depends less on the load, and does not include the broker.
+ * Runs the tasks alternately and compares their median times. Wall-clock time is reliable only on an idle machine. The
+ * CPU time of this thread depends less on the load, and does not include the broker.
  */
 async function compareSearches(client: KafkaClient, topic: string, records: string): Promise<Metric[]> {
   const tasks = {

@@ -1,4 +1,7 @@
-/** Measures SQL over topics. The broker has its own process, so the CPU time and the memory are those of the app. */
+/**
+ * Measures SQL over topics. The broker has its own process, so the CPU time and the memory are measured for the app
+ * alone.
+ */
 import { execFile, spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'

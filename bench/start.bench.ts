@@ -57,7 +57,7 @@ export async function run(): Promise<readonly Metric[] | null> {
   ]
 }
 
-/** Resident memory from /proc; null on other systems than Linux. */
+/** Resident memory from /proc; null on systems other than Linux. */
 function residentMb(pid: number | undefined): number | null {
   try {
     const [, kib] = /VmRSS:\s+(\d+) kB/.exec(fs.readFileSync(`/proc/${pid}/status`, 'utf8')) ?? []

@@ -1,6 +1,6 @@
 /**
- * Measures the page in Chromium with a large cluster: 10,000 topics and groups, a topic of 5,000,000 records, and a
- * value of 20 MB. With `--record` the results also go to `docs/reference/budgets.md`.
+ * Measures the UI in Chromium with a large cluster: 10,000 topics and groups, a topic of 5,000,000 records, and a value
+ * of 20 MB. With `--record` the results also go to `docs/reference/budgets.md`.
  */
 
 import { spawn } from 'node:child_process'
@@ -74,7 +74,7 @@ async function measureSubjects(page: Page, bootstrap: string): Promise<Metric> {
   const schemaOf = (index: number) => ({
     schema: JSON.stringify({ type: 'record', name: `Event${index}`, fields: [{ name: 'id', type: 'long' }] }),
   })
-  await registerSchema(registry, 'first', schemaOf(0)) // creates the topic of the registry
+  await registerSchema(registry, 'first', schemaOf(0)) // creates the registry's topic
   await writeSubjects(
     bootstrap,
     new Map(

@@ -1,6 +1,6 @@
 /**
- * The way of Loupe's own clients into a local cluster: the supervisor, the schema registry, the demo and the app. A
- * secured cluster has an internal listener for them. See docs/internals/security.md.
+ * How Loupe's internal clients (the supervisor, the schema registry, the demo and the app) connect to a local cluster.
+ * A secured cluster has an internal listener for them. See docs/internals/security.md.
  */
 import type { KafkaClientOptions } from './client/index.ts'
 import type { LocalCluster } from './cluster/local-cluster.ts'
@@ -11,14 +11,14 @@ import { trustedCertificates } from './node/security-files.ts'
 import { systemClock } from './node/system-clock.ts'
 import { systemRandom } from './node/system-random.ts'
 
-/** The addresses and credentials for an internal client. A worker thread can receive this object. */
+/** The addresses and credentials for an internal client. Plain data, so it can be sent to a worker thread. */
 export interface InternalAccess {
   readonly bootstrapServers: readonly string[]
   /** Null for a cluster without security. */
   readonly credentials: ClientAccess | null
 }
 
-/** Returns the access to a running cluster. */
+/** Returns the internal addresses and credentials of a running cluster. */
 export function internalAccessTo({ internalServers, options }: LocalCluster): InternalAccess {
   return { bootstrapServers: internalServers, credentials: internalCredentials(options) }
 }
@@ -39,7 +39,7 @@ export function internalCredentials(options: {
   }
 }
 
-/** Returns the runtime for a Kafka client. Null: without TLS and SASL. */
+/** Returns the runtime for a Kafka client. With null, the client uses neither TLS nor SASL. */
 export function runtimeWith(access: ClientAccess | null): KafkaClientOptions['runtime'] {
   const runtime = { clock: systemClock, random: systemRandom, network: tcpNetwork }
   return access === null ? runtime : { ...runtime, network: securedNetwork(runtime, access) }

@@ -62,7 +62,7 @@ export interface StartClusterOptions {
   readonly profile?: TimerProfile
   /** The Kafka release that clients see, `2.8` to `4.3`. Default: the newest. */
   readonly kafkaVersion?: string
-  /** Racks, assigned to the brokers in turn, for example `['a', 'b', 'c']`. Default: none. */
+  /** Racks, assigned to the brokers round-robin, for example `['a', 'b', 'c']`. Default: none. */
   readonly racks?: readonly string[]
   /** The OTLP/HTTP address to which each node pushes its metrics. Default: none. */
   readonly otlp?: string | undefined
@@ -72,8 +72,8 @@ export interface StartClusterOptions {
   /** True to start a schema registry on a free port. Default: false. */
   readonly schemaRegistry?: boolean
   /**
-   * Secures the cluster: `ssl`, `sasl_plaintext` or `sasl_ssl`. `client` of the running cluster has the settings for
-   * clients. Default: no authentication and no encryption.
+   * Secures the cluster: `ssl`, `sasl_plaintext` or `sasl_ssl`. `RunningCluster.client` then contains the client
+   * settings. Default: no authentication and no encryption.
    */
   readonly security?: ClusterProtocol
   /** Additional listeners of every broker. Only with `security`. */
@@ -86,7 +86,7 @@ export interface AdditionalListener {
   readonly protocol: SecurityProtocol
   /** Port of broker 1. The other brokers use the next ports. Default: free ports. */
   readonly port?: number
-  /** The host name that clients receive. Default: the address of the broker. */
+  /** The advertised host name. Default: the address of the broker. */
   readonly advertisedHost?: string
 }
 
@@ -104,7 +104,7 @@ export interface RunningCluster {
   /** Milliseconds from the start until all brokers served requests. */
   readonly readyMs: number
   /**
-   * The supervisor. It shows the state and the logs, runs actions on single nodes, and adds and removes
+   * Manages the nodes. It reports the state and the logs, runs actions on individual nodes, and adds and removes
    * brokers.
    */
   readonly supervisor: LocalCluster
@@ -161,7 +161,7 @@ export function openLocalCluster(options: {
   readonly isolation?: Isolation | undefined
   /** Log directories per broker. Default: 1. */
   readonly logDirs?: number | undefined
-  /** Racks, assigned to the brokers in turn. Default: none. */
+  /** Racks, assigned to the brokers round-robin. Default: none. */
   readonly racks?: readonly string[] | undefined
   /** The OTLP/HTTP address to which each node pushes its metrics. Default: none. */
   readonly otlp?: string | undefined

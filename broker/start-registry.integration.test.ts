@@ -72,7 +72,7 @@ describe('a registry that is killed while it registers schemas', () => {
     }[]
     const stored = new Map(schemas.map(({ subject, id }) => [subject, id]))
     for (const [name, id] of acknowledged) expect([name, stored.get(name)]).toEqual([name, id])
-    // All registries have continued one sequence, also for schemas whose response was lost.
+    // The ids form one sequence across restarts, including schemas whose response was lost.
     expect([...stored.values()].toSorted((a, b) => a - b)).toEqual(schemas.map((_, index) => index + 1))
     await registry.stop()
   })

@@ -1,4 +1,4 @@
-/** Builds the app into `dist/`: the page, the back end, the preload script and the types of the library. */
+/** Builds the app into `dist/`: the UI, the back end, the preload script and the types of the library. */
 import fs from 'node:fs'
 import path from 'node:path'
 import { build } from 'vite'

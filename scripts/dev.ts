@@ -1,6 +1,6 @@
 /**
- * `npm run dev`: the page with hot reload and the real services. The back end runs from source and restarts after a
- * change. Vite serves the page and forwards its WebSocket.
+ * `npm run dev`: the UI with hot reload and the real services. The back end runs from source and restarts after a
+ * change. Vite serves the UI and forwards its WebSocket.
  */
 import { type ChildProcess, spawn } from 'node:child_process'
 import fs from 'node:fs'

@@ -20,7 +20,7 @@ const GENERATED_FOLDER = 'broker/wire/generated'
 interface LoadedSchema<Schema> {
   /** Path of the schema file in the repository. */
   readonly source: string
-  /** File name without number and ending. */
+  /** File name without number and extension. */
   readonly stem: string
   readonly schema: Schema
 }

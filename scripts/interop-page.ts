@@ -87,7 +87,7 @@ function shorten(text: string): string {
   return line.length > MAX_RESULT_CHARACTERS ? `${line.slice(0, MAX_RESULT_CHARACTERS)}…` : line
 }
 
-/** Characters with a special meaning in Markdown, and the references that display them. */
+/** Characters with a special meaning in Markdown, and the HTML entities that escape them. */
 const REFERENCES: readonly (readonly [string, string])[] = [
   ['&', '&amp;'],
   ['|', '&#124;'],

@@ -123,7 +123,7 @@ function skip(name: string, skippedPrograms: readonly Program[], reason: string)
   }
 }
 
-/** Changes one result in the table. Results of another version or another check are removed. */
+/** Changes one result in the table. Discards the results of a program whose version or checks have changed. */
 function record(program: Program, brokers: BrokerCount, change: (last: RunResult) => RunResult): void {
   const resultByName = new Map(
     readPage(fs.existsSync(PAGE) ? fs.readFileSync(PAGE, 'utf8') : '').map((row) => [row.name, row]),

@@ -134,7 +134,7 @@ function handlerFindings({ files, exists, read }: RepositoryTree): string[] {
     ])
 }
 
-/** Every area of the contract has a service with the same name. */
+/** Every API module in `contract/` has a service with the same name. */
 function contractFindings({ files, exists, read }: RepositoryTree): string[] {
   if (!exists('contract/index.ts')) return []
   const areas = [...read('contract/index.ts').matchAll(/^import \{ (\w+) \} from '\.\/([a-z-]+)\.ts'/gm)].map(

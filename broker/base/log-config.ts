@@ -7,7 +7,7 @@ export interface LogConfig {
   readonly segmentBytes: number
   readonly segmentMs: number
   readonly segmentJitterMs: number
-  /** Maximum size of an offset index or time index. A full index closes the segment. */
+  /** Maximum size of an offset index or time index. A full index rolls the segment. */
   readonly segmentIndexBytes: number
   readonly indexIntervalBytes: number
   /** -1: no limit. */

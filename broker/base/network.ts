@@ -97,8 +97,8 @@ export interface TlsIdentity {
 /** The TLS settings of outgoing connections. Without `trusted`, the client trusts public authorities. */
 export interface TlsClientOptions extends TlsIdentity {
   /**
-   * False accepts a certificate for another host, as an empty `ssl.endpoint.identification.algorithm` in Kafka.
-   * Default: true.
+   * False disables host name verification, like an empty `ssl.endpoint.identification.algorithm` in Kafka. Default:
+   * true.
    */
   readonly checksHostName?: boolean
 }
@@ -107,11 +107,11 @@ export interface TlsClientOptions extends TlsIdentity {
 export interface ProxyServer {
   readonly type: 'socks5' | 'http' | 'ssh'
   readonly host: string
-  /** For SSH, 0 uses the port in the configuration of OpenSSH. */
+  /** For SSH, 0 uses the port from the OpenSSH config. */
   readonly port: number
   /** Null for a proxy without authentication. */
   readonly login: { readonly username: string; readonly password: string } | null
-  /** The environment of the program `ssh`, for example SSH_AUTH_SOCK. Worker threads do not inherit it. */
+  /** Environment variables for `ssh`, for example SSH_AUTH_SOCK. Worker threads do not inherit them. */
   readonly environment?: Readonly<Record<string, string | undefined>>
 }
 

@@ -1,6 +1,6 @@
 /**
- * Measures a rate over a number of samples, as Kafka does for quotas. The window always includes at least all samples
- * except one. Otherwise, the first values would exceed every limit.
+ * Measures a rate over a number of samples, as Kafka does for quotas. The rate is always calculated over at least N - 1
+ * sample periods. Otherwise, the first values would exceed any limit.
  */
 import type { Clock } from './clock.ts'
 
@@ -21,7 +21,7 @@ export interface WindowTotal {
   readonly windowMs: number
 }
 
-/** Adds values and forgets those before the window. */
+/** Sums values over a sliding window. */
 export class RateWindow {
   readonly #clock: Pick<Clock, 'monotonicMs'>
   #samples: Sample[] = []

@@ -1,7 +1,7 @@
 import type { Clock } from '../base/clock.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 
-/** Default time limit of a call with all its retries. */
+/** Default timeout for a call with all its retries. */
 export const DEFAULT_CALL_TIMEOUT_MS = 30_000
 
 /**

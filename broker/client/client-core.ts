@@ -26,7 +26,7 @@ import type { OpenConnection } from './version-negotiation.ts'
 
 /** Default time limit to open a connection. */
 const DEFAULT_CONNECT_TIMEOUT_MS = 5_000
-/** Default time limit of a request. */
+/** Default timeout for a request. */
 const DEFAULT_REQUEST_TIMEOUT_MS = 15_000
 
 /** The destination and time limits of a request. */
@@ -217,7 +217,7 @@ export class ClientCore {
 
   /** Sends one metadata request, and tries another broker if the first one fails or does not respond. */
   async #requestMetadata(query: MetadataQuery): Promise<MetadataResponse> {
-    // The time for two brokers: after a full timeout, the connection is closed, and the next broker is asked.
+    // Allows time to try two brokers, in case the first one times out.
     const scope = this.scope({}, 2 * this.requestTimeoutMs)
     const topics = query.topics?.map((name) => ({ name })) ?? null
     const send = () =>

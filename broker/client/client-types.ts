@@ -14,14 +14,11 @@ export interface KafkaClientOptions {
   readonly logger?: Logger
   /** Time limit to open a connection; default 5,000 ms. */
   readonly connectTimeoutMs?: number
-  /** Time limit of a request; default 15,000 ms. */
+  /** Timeout for a request; default 15,000 ms. */
   readonly requestTimeoutMs?: number
 }
 
-/**
- * Limits of a call: a timeout, and a signal that cancels it. A cancelled call rejects with the reason of the
- * signal.
- */
+/** Limits of a call: a timeout, and a signal that cancels it. A cancelled call rejects with the signal's reason. */
 export interface CallOptions {
   readonly signal?: AbortSignal
   readonly timeoutMs?: number

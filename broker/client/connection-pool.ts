@@ -1,7 +1,7 @@
 /**
- * The connections of one client. A broker responds to the requests of a connection in order, so long polls
- * (fetches, group membership) use separate connections. Each connection has a name that is unique for its
- * broker. The pool opens connections on demand and removes closed connections.
+ * The connections of one client. A broker responds to the requests on a connection in order, so long polls (fetches,
+ * group membership) use separate connections. Each connection has a name that is unique for its broker. The pool opens
+ * connections on demand and removes closed connections.
  */
 import { describeError } from '../base/logger.ts'
 import { NetworkError } from '../base/network.ts'
@@ -113,7 +113,7 @@ export class ConnectionPool {
       signal.throwIfAborted()
       if (error instanceof KafkaError && !error.isRetriable) throw error
       if (error instanceof NetworkError && error.cause instanceof KafkaError && !error.cause.isRetriable) {
-        // Another attempt with the same credentials would fail, and could lock the user.
+        // Another attempt with the same credentials would fail, and could lock the user's account.
         throw new KafkaError(error.cause.errorName, error.message, { cause: error })
       }
       const target = `${endpoint.host}:${endpoint.port}`

@@ -28,8 +28,8 @@ const DENIED_RESOURCES: Readonly<Partial<Record<ErrorName, string>>> = {
 }
 
 /**
- * Returns the error for an error code; null for success. If the request was denied, the message names the operation
- * that it `needs`, because brokers do not name it.
+ * Returns the error for an error code; null for success. If the request was denied, the message names the missing
+ * permission (`needs`), because brokers do not report it.
  */
 export function errorOf(code: number, message?: string | null, needs?: NeededOperation): KafkaError | null {
   if (code === 0) return null

@@ -106,7 +106,7 @@ describe('a client', () => {
     await client.close()
   })
 
-  it('rejects with the reason of the signal, and closes all timers and connections', async () => {
+  it("rejects with the signal's reason, and closes all timers and connections", async () => {
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], {})
     broker.on(describeCluster, () => NO_RESPONSE)

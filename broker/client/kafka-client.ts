@@ -109,8 +109,8 @@ export class KafkaClient {
   }
 
   /**
-   * Sends one fetch to one leader, without retries. Returns complete batches as bytes; the last one may be
-   * incomplete. Partitions that fail have an error in the result.
+   * Sends one fetch to one leader, without retries. Returns raw batches; the last one may be incomplete. Partitions
+   * that fail have an error in the result.
    */
   async fetchBatches(options: CallOptions & FetchQuery): Promise<readonly FetchedPartition[]> {
     const scope = this.#core.scope(options)

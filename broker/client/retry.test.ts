@@ -49,7 +49,7 @@ describe('backoff', () => {
 })
 
 describe('retries', () => {
-  it('do not follow a permanent error', async () => {
+  it('stop after a permanent error', async () => {
     const error = new KafkaError('TOPIC_AUTHORIZATION_FAILED')
     expect(await run(error, 30_000)).toEqual({ attempts: 1, outcome: error, tookMs: 0 })
   })

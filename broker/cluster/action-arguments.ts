@@ -11,7 +11,7 @@ export type NodeAction = 'start' | 'stop' | 'kill' | 'restart' | 'unfreeze'
 
 const NODE_ACTIONS: readonly NodeAction[] = ['start', 'stop', 'kill', 'restart', 'unfreeze']
 
-/** Maximum duration of a freeze that has a time limit. */
+/** Maximum duration of a timed freeze. */
 export const MAX_FREEZE_MS = DAY_MS
 
 /** @throws NodeStartError NO_SUCH_ACTION. */

@@ -9,8 +9,8 @@ export const MAX_DISK_LATENCY_MS = 10_000
  */
 export class ClusterFaults {
   /**
-   * The groups of a network partition. Nodes in different groups cannot reach each other. A node without a
-   * group can reach all nodes.
+   * The groups of nodes on each side of a network partition. Nodes in different groups cannot reach each other. A node
+   * without a group can reach all nodes.
    */
   #groups: readonly (readonly number[])[] = []
   readonly #diskLatencyMs = new Map<number, number>()
@@ -38,7 +38,7 @@ export class ClusterFaults {
     this.#groups = this.#groups.map((group) => group.filter((id) => id !== nodeId))
   }
 
-  /** Additional time of each write and flush, in milliseconds. 0 without a simulated latency. */
+  /** Latency added to each write and flush, in milliseconds. 0 without a simulated latency. */
   diskLatencyMsOf(nodeId: number): number {
     return this.#diskLatencyMs.get(nodeId) ?? 0
   }

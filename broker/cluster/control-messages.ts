@@ -49,7 +49,7 @@ export interface StartMessage {
 export const SHARED_INDEX = {
   /** `FROZEN` while the node is frozen. */
   freeze: 0,
-  /** Additional time of each write and flush, in milliseconds. */
+  /** Latency added to each write and flush, in milliseconds. */
   diskLatencyMs: 1,
 } as const
 
@@ -78,14 +78,14 @@ export interface FaultsMessage {
   readonly type: 'faults'
   /** Ports of the nodes that this node cannot reach. */
   readonly unreachablePorts: readonly number[]
-  /** Additional time of each write and flush, in milliseconds. */
+  /** Latency added to each write and flush, in milliseconds. */
   readonly diskLatencyMs: number
 }
 
 /** Messages from the supervisor to a node. */
 export type SupervisorMessage = StartMessage | StopMessage | FreezeMessage | FaultsMessage
 
-/** The report of the quorum leader. */
+/** The status that the quorum leader reports. */
 export interface QuorumLeadership {
   readonly epoch: number
   /** Ids of registered brokers that are fenced. */
@@ -105,7 +105,9 @@ export interface NodeMetrics {
   readonly bytesInPerSec: number
   readonly bytesOutPerSec: number
   readonly recordsInPerSec: number
-  /** The number of records since the start of the node, several times per second, oldest first. Reports overlap. */
+  /**
+   * Samples of the cumulative record count, taken several times per second, oldest first. Consecutive reports overlap.
+   */
   readonly recordCounts: readonly { readonly atMs: number; readonly total: number }[]
   readonly busyRatio: number
   /** Null if the node does not lead the quorum. */

@@ -4,7 +4,7 @@
 import type { DataDirectory } from './data-directory.ts'
 import { DataDirectoryError } from './directory-lock.ts'
 
-/** The node id of the first separate controller. Brokers have the ids 1 to 9. */
+/** The node id of the first dedicated controller. Brokers have the ids 1 to 9. */
 export const CONTROLLER_ID = 101
 
 /** Maximum number of voters in a local cluster. */

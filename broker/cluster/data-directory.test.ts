@@ -7,8 +7,6 @@ import { controllerLayoutOf } from './controller-layout.ts'
 import { DataDirectory, LAYOUT_VERSION } from './data-directory.ts'
 import { DataDirectoryError } from './directory-lock.ts'
 
-/** Maximum time until the system reports a process as a zombie. */
-
 const isLinux = process.platform === 'linux'
 
 describe('the data directory', () => {
@@ -44,7 +42,7 @@ describe('the data directory', () => {
   }
   const filesOf = () => fs.readdirSync(directory).sort()
 
-  it('creates additional log directories next to the directory of the node, and rejects a lower number later', () => {
+  it('creates extra log directories beside the node directory, and rejects a restart with fewer', () => {
     const dataDirectory = lockDataDirectory()
     expect(dataDirectory.logDirectories(1, 1)).toEqual([dataDirectory.nodeDirectory(1)])
     for (const nodeId of [1, 2]) {
@@ -92,17 +90,17 @@ describe('the data directory', () => {
   })
 
   it.each([
-    ['a process that has ended', JSON.stringify({ pid: 2 ** 22 + 7, startedAt: null })],
-    ['an incomplete lock', '{"pid":'],
-    ['an empty lock', ''],
-    ['an invalid lock', '[1,2]'],
-  ])('replaces the lock of %s', (_what, content) => {
+    ['the lock of a process that has ended', JSON.stringify({ pid: 2 ** 22 + 7, startedAt: null })],
+    ['a truncated lock file', '{"pid":'],
+    ['an empty lock file', ''],
+    ['an invalid lock file', '[1,2]'],
+  ])('replaces %s', (_what, content) => {
     writeLock(content)
     expect(faultOf(() => lockDataDirectory())).toEqual(['none', ''])
     expect(filesOf()).toEqual(['cluster.json', 'cluster.lock'])
   })
 
-  it.runIf(isLinux)('replaces the lock if another process has the same process id', () => {
+  it.runIf(isLinux)('replaces a stale lock whose PID was reused', () => {
     writeLock(JSON.stringify({ pid: process.ppid, startedAt: 'another-boot:1' }))
     expect(faultOf(() => lockDataDirectory())).toEqual(['none', ''])
   })
@@ -125,8 +123,8 @@ describe('the data directory', () => {
 
   it.each([
     ['a newer layout', JSON.stringify({ layoutVersion: LAYOUT_VERSION + 1, clusterId: 'c' })],
-    ['a description that is not JSON', 'not json'],
-    ['a description without a cluster', JSON.stringify({ layoutVersion: LAYOUT_VERSION })],
+    ['a cluster.json that is not JSON', 'not json'],
+    ['a cluster.json without a cluster id', JSON.stringify({ layoutVersion: LAYOUT_VERSION })],
   ])('rejects a directory with %s and does not lock or change it', (_what, description) => {
     fs.mkdirSync(directory, { recursive: true })
     fs.writeFileSync(path.join(directory, 'cluster.json'), description)

@@ -1,7 +1,6 @@
 /**
- * The data directory of a local cluster. It contains a lock, a description and one subdirectory per node.
- * Only one process can use the directory at a time. If a process has crashed, the next process replaces the
- * lock.
+ * The data directory of a local cluster. It contains a lock file, `cluster.json` and one subdirectory per node. Only
+ * one process can use the directory at a time. If a process has crashed, the next process replaces the lock.
  */
 import fs from 'node:fs'
 import path from 'node:path'
@@ -32,7 +31,7 @@ const CLUSTER_FILES: readonly string[] = [DESCRIPTION_FILE, PORTS_FILE, BROKERS_
 const METADATA_FOLDER = 'metadata'
 const MAX_PORT = 65_535
 
-/** The stored description of the cluster. */
+/** The content of `cluster.json`. */
 export interface ClusterDescription {
   readonly layoutVersion: number
   readonly clusterId: string

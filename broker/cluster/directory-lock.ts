@@ -148,8 +148,8 @@ function readOwner(file: string): LockOwner | null {
 }
 
 /**
- * Returns true if the process is running. Also compares the start time, because the system can use a process
- * id again. A killed process keeps its id until its parent has waited for it, but it counts as stopped.
+ * Returns true if the process is running. Also compares the start time, because the system can reuse a PID. A killed
+ * process keeps its id until its parent has reaped it, but it counts as stopped.
  */
 function isAlive(owner: LockOwner): boolean {
   try {

@@ -6,7 +6,9 @@ const MAX_PORT_ATTEMPTS = 20
 
 const MAX_PORT = 65_535
 
-/** Returns the first ports to try: the port of the last start, then the configured port, then higher ports. */
+/**
+ * Returns the candidate ports for broker 1: the port of the last start, then the configured port, then higher ports.
+ */
 export function portsToTry(
   last: number,
   { port, brokerCount }: { readonly port: number; readonly brokerCount: number },

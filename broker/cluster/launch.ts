@@ -18,7 +18,10 @@ const MAX_YOUNG_HEAP_MIB = 12
 
 const DEFAULT_HEAP = { maxOldGenerationSizeMb: MAX_HEAP_MIB, maxYoungGenerationSizeMb: MAX_YOUNG_HEAP_MIB }
 
-/** Workers that read whole topics. With the default limits, V8 runs a full collection every few megabytes. */
+/**
+ * Larger heap limits for workers that read whole topics. With the default limits, V8 runs a full collection every few
+ * megabytes.
+ */
 const LARGE_HEAPS: ReadonlyMap<WorkerEntry | URL, typeof DEFAULT_HEAP> = new Map([
   ['sql-engine', { maxOldGenerationSizeMb: 2_048, maxYoungGenerationSizeMb: 96 }],
 ])

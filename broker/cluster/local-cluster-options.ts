@@ -29,7 +29,7 @@ export interface LocalClusterOptions {
   readonly isEphemeral: boolean
   /** Log directories of each broker. */
   readonly logDirectoryCount: number
-  /** The racks. They are assigned to the brokers in turn. Empty if the brokers have no racks. */
+  /** The racks. They are assigned to the brokers round-robin. Empty if the brokers have no racks. */
   readonly racks: readonly string[]
   /** The OTLP/HTTP address to which each node pushes its metrics. Default: none. */
   readonly otlp?: string | undefined
@@ -53,7 +53,7 @@ export interface LocalClusterOptions {
 /** The requested options. If an option is null, the data directory determines its value. */
 export type OpenOptions = Omit<LocalClusterOptions, keyof RequestedLayout | 'security' | 'client'> &
   RequestedLayout & {
-    /** Prepares the security in the locked data directory. Null for a cluster without security. */
+    /** Creates certificates and passwords in the locked data directory. Null for a cluster without security. */
     readonly prepareSecurity: ((dataDirectory: string) => ClusterSecurity) | null
   }
 

@@ -1,8 +1,8 @@
 /**
- * The supervisor of the local cluster. It runs the controllers and one to nine brokers. Each node has a
- * separate thread or process, directory and port. The supervisor starts, stops and kills nodes, adds and
- * removes brokers, simulates faults and reports the state. It sends only control messages to the nodes and
- * does not access their logs. This file is long, because all operations on nodes must run one after another.
+ * The supervisor of the local cluster. It runs the controllers and one to nine brokers. Each node has a separate thread
+ * or process, directory and port. The supervisor starts, stops and kills nodes, adds and removes brokers, simulates
+ * faults and reports the state. It sends only control messages to the nodes and does not access their logs. This file
+ * is long, because all operations on nodes must run one after another.
  */
 import { assert } from '../base/assert.ts'
 import { describeError, type LogRecord } from '../base/logger.ts'
@@ -46,7 +46,7 @@ export class LocalCluster {
   /** Port of broker 1. */
   #port: number
   #readyMs: number | null = null
-  /** Number of calls of `stop`. During a start, it shows whether the cluster was stopped since the start began. */
+  /** Counts calls to `stop`, so that a start in progress can detect that it was cancelled. */
   #stopCount = 0
   #stopping: Promise<void> | null = null
 
@@ -140,9 +140,9 @@ export class LocalCluster {
   }
 
   /**
-   * Starts all stopped nodes. Resolves when every node serves requests. If the cluster is stopping, waits for the end of the
-   * stop first. Rejects with `NodeStartError`: the message of ADDRESS_IN_USE contains the port, and STOPPED means that
-   * `stop` was called during the start. Nodes that have already started continue to run.
+   * Starts all stopped nodes. Resolves when every node serves requests. If the cluster is stopping, first waits until
+   * it has stopped. Rejects with `NodeStartError`: the message of ADDRESS_IN_USE contains the port, and STOPPED means
+   * that `stop` was called during the start. Nodes that have already started continue to run.
    */
   async start(): Promise<void> {
     await this.#stopping
@@ -229,7 +229,7 @@ export class LocalCluster {
     return nodeId
   }
 
-  /** The active removal. If no removal is active, the last removal, until its broker id is used again. */
+  /** The broker removal in progress, or else the last one. Cleared when the broker id is reused. */
   get removal(): BrokerRemoval | null {
     return this.#removal
   }
@@ -347,14 +347,14 @@ export class LocalCluster {
   async #stopAll(): Promise<void> {
     this.cancelRemoval()
     await Promise.all(this.nodes.filter(({ role }) => role === 'broker').map((node) => node.stop())) // at most 9 brokers
-    // One after another, so that the remaining voters can approve the controlled shutdown.
+    // Stop the nodes one at a time, so that the remaining voters can approve the controlled shutdown.
     for (const node of this.nodes.filter(({ role }) => role === 'combined')) await node.stop()
     await Promise.all(this.controllers.map((node) => node.stop())) // at most 5 controllers
   }
 
   /**
-   * Selects ports for the voters, because each voter must know the ports of the other voters. A single
-   * separate controller selects a free port.
+   * Selects ports for the voters, because each voter must know the ports of the other voters. A single dedicated
+   * controller selects a free port.
    */
   async #selectVoterPorts(): Promise<void> {
     const withoutPort = this.controllers.filter(({ quorumPort }) => quorumPort === 0)
@@ -366,7 +366,7 @@ export class LocalCluster {
     }
   }
 
-  /** Starts the separate controllers. Combined nodes start with the brokers. */
+  /** Starts the dedicated controllers. Combined nodes start with the brokers. */
   async #startControllers(): Promise<void> {
     await this.#selectVoterPorts()
     const separateControllers = this.controllers.filter(({ role }) => role === 'controller')

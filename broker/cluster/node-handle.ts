@@ -120,7 +120,7 @@ export class NodeHandle {
     return this.listenerPorts[INTERNAL_LISTENER] ?? this.port
   }
 
-  /** The address of `/metrics` and `/jolokia`, without these paths. */
+  /** The base URL for `/metrics` and `/jolokia`. */
   get metricsUrl(): string {
     return `http://127.0.0.1:${this.metricsPort}`
   }
@@ -135,14 +135,14 @@ export class NodeHandle {
     return this.#host?.pid ?? process.pid
   }
 
-  /** Loads the code of the node and does not start it. This saves time while another node starts. */
+  /** Preloads the node's code without starting it. This can overlap with the startup of another node. */
   prepare(): void {
     if (this.#host === null) this.#host = this.#spawn()
   }
 
   /**
-   * Resolves when the node serves requests. If the node is stopping, waits for the end of the stop first.
-   * Rejects with `NodeStartError`.
+   * Resolves when the node serves requests. If the node is stopping, first waits until it has stopped. Rejects with
+   * `NodeStartError`.
    */
   async start(): Promise<void> {
     this.#cancelRestart()

@@ -18,7 +18,7 @@ export interface ListenerSettings {
   readonly protocol: SecurityProtocol
   /** The port of broker 1; the other brokers use the next ports. 0 selects free ports. */
   readonly port: number
-  /** The host name that clients receive. Null for the address of the socket. */
+  /** The advertised host name. If null, the bind address is advertised. */
   readonly advertisedHost: string | null
 }
 

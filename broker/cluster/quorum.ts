@@ -1,7 +1,4 @@
-/**
- * Checks for the supervisor whether a majority of the controllers is running, and finds the leader of the
- * quorum.
- */
+/** Checks whether a majority of the controllers is running, and finds the leader of the quorum. */
 import type { QuorumLeadership } from './control-messages.ts'
 import { type NodeHandle, NodeStartError } from './node-handle.ts'
 
@@ -12,9 +9,8 @@ export interface QuorumLeader extends QuorumLeadership {
 }
 
 /**
- * Returns the current leader with its report, which is at most one second old. Returns null if the leader is
- * unknown. A disconnected node may still report that it is the leader. Therefore, the report with the highest
- * epoch is valid.
+ * Returns the current leader with its report, which is at most one second old. Returns null if the leader is unknown. A
+ * disconnected node may still report that it is the leader. Therefore, the report with the highest epoch wins.
  */
 export function quorumLeaderOf(
   voters: readonly Pick<NodeHandle, 'nodeId' | 'metrics'>[],

@@ -10,7 +10,7 @@ const STOP_TIMEOUT_MS = 10_000
 
 /** A worker thread whose service has started. */
 export interface RunningWorker {
-  /** The message port to the service. The service has the other port. */
+  /** The message port to the service. The service holds the other end. */
   readonly port: MessagePort
   /** Resolves when the thread has ended: with null after `stop()`, otherwise with an error. */
   readonly whenEnded: Promise<unknown>

@@ -13,14 +13,14 @@ import {
 import { findTopicConfigProblem, topicConfigs } from './topic-configs.ts'
 
 /**
- * Changes the overrides of a resource. AlterConfigs replaces all overrides; IncrementalAlterConfigs applies
- * single operations. All functions are pure.
+ * Changes the overrides of a resource. AlterConfigs replaces all overrides; IncrementalAlterConfigs applies individual
+ * operations. All functions are pure.
  */
 
 /** The name of a broker config for a single listener: `listener.name.<listener>.<config>`. */
 const LISTENER_PREFIX = /^listener\.name\.[^.]*\./
 
-/** Keys and certificates can be changed only for single listeners. */
+/** Keys and certificates can be changed only per listener. */
 const ONLY_PER_LISTENER = /^ssl\.(key|keystore|truststore)\./
 
 /** Configs of a single listener that can be set for all brokers at once. */
@@ -54,12 +54,11 @@ export function validateConfig(scope: ConfigScope, name: string, value: string):
 }
 
 /**
- * Returns the overrides after the operations. Does not change its arguments. As in Kafka, brokers accept
- * unknown names, because plugins can have their own configs.
- * @param defaults the configs of the broker. If the resource has no override, APPEND and SUBTRACT start from
- * these configs.
- * @throws KafkaError INVALID_CONFIG; INVALID_REQUEST for contradictory operations, and for every error in
- * broker configs.
+ * Returns the overrides after the operations. Does not change its arguments. As in Kafka, brokers accept unknown names,
+ * because plugins can have their own configs.
+ * @param defaults the broker configs. If the resource has no override, APPEND and SUBTRACT start from these configs.
+ * @throws KafkaError INVALID_CONFIG; INVALID_REQUEST for contradictory operations, and for every error in broker
+ * configs.
  */
 export function applyIncremental(
   scope: ConfigScope,

@@ -25,7 +25,7 @@ export interface BrokerConfigs {
   readonly maxConnections: number
   readonly maxConnectionsPerSecond: number
   readonly maxConnectionsPerIp: number
-  /** Connection limits of single IP addresses. */
+  /** Per-IP connection limits. */
   readonly maxConnectionsPerIpOverrides: ReadonlyMap<string, number>
   readonly fetchMaxBytes: number
   readonly fetchSessionCacheSlots: number
@@ -101,7 +101,7 @@ export interface BrokerShareSettings {
   readonly maxSessions: number
 }
 
-/** Limits and times of the group coordinator. */
+/** Limits and timeouts of the group coordinator. */
 export interface BrokerGroupSettings {
   readonly minSessionTimeoutMs: number
   readonly maxSessionTimeoutMs: number
@@ -124,7 +124,7 @@ export interface ConsumerGroupLimits {
   readonly regexRefreshIntervalMs: number
 }
 
-/** Limits and times of share groups (KIP-932). */
+/** Limits and timeouts of share groups (KIP-932). */
 export interface ShareGroupLimits {
   readonly maxSize: number
   readonly initializeRetryMs: number

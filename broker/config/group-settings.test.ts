@@ -32,7 +32,7 @@ describe('group configs', () => {
     )
   })
 
-  it('uses the configs of the broker if the group has no override', () => {
+  it('uses the broker configs if the group has no override', () => {
     const broker = {
       ...NO_BROKER_CONFIGS,
       static: new Map([['group.share.session.timeout.ms', '50000']]),

@@ -16,8 +16,8 @@ export interface GroupSettings {
 }
 
 /**
- * Returns the settings of a group from its overrides and the configs of the broker. The values were validated
- * when they were set.
+ * Returns the settings of a group from its overrides and the broker configs. The values were validated when they were
+ * set.
  */
 export function groupSettingsFrom(overrides: ConfigValues, broker: BrokerConfigSources): GroupSettings {
   const number = (name: string) => numericValue(resolveGroupConfig(name, overrides, broker).trim())

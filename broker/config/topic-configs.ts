@@ -14,7 +14,10 @@ import {
   string,
 } from './definition.ts'
 
-/** All topic configs of Kafka 4.3, with the broker configs that provide their defaults, and the schema validation of Confluent. */
+/**
+ * All topic configs of Kafka 4.3, with the broker configs that provide their defaults, and Confluent's schema
+ * validation configs.
+ */
 
 const MINUTES_TO_MS = 60_000
 const HOURS_TO_MS = 3_600_000

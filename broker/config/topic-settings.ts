@@ -12,7 +12,7 @@ export interface TopicSettings {
   /** Replicas whose replication is throttled. The configs of the brokers contain the maximum rates. */
   readonly leaderThrottledReplicas: ThrottledReplicas
   readonly followerThrottledReplicas: ThrottledReplicas
-  /** How the schema registry names the schemas of keys. Null if the broker does not check them. */
+  /** The subject name strategy for keys. Null if key schema validation is off. */
   readonly checkedKeySubjects: SubjectNameStrategy | null
   readonly checkedValueSubjects: SubjectNameStrategy | null
 }
@@ -24,8 +24,8 @@ export type SubjectNameStrategy = 'topic' | 'record' | 'topic and record'
 export type ThrottledReplicas = 'all' | ReadonlySet<string>
 
 /**
- * Returns the settings of a topic from its overrides and the configs of the broker. The values were validated
- * when they were set.
+ * Returns the settings of a topic from its overrides and the broker configs. The values were validated when they were
+ * set.
  */
 export function topicSettingsFrom(overrides: ConfigValues, broker: BrokerConfigSources): TopicSettings {
   const text = (name: string) => resolveTopicConfig(name, overrides, broker).trim()

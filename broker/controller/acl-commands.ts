@@ -52,7 +52,7 @@ export function deleteAcls(
   }
 }
 
-/** Two ACLs with the same fields have the same text. */
+/** Returns a key that is equal for identical ACLs. */
 function textOf(acl: Acl): string {
   const { resourceType, resourceName, patternType, principal, host, operation, permissionType } = acl
   return JSON.stringify([resourceType, resourceName, patternType, principal, host, operation, permissionType])

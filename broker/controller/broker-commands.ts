@@ -127,8 +127,8 @@ export function heartbeat(
 }
 
 /**
- * Removes a broker from the cluster. First, its leaderships move to other brokers, and it leaves all in-sync
- * replicas. @throws KafkaError BROKER_ID_NOT_REGISTERED.
+ * Removes a broker from the cluster. First elects new leaders for its partitions and removes it from every ISR.
+ * @throws KafkaError BROKER_ID_NOT_REGISTERED.
  */
 export function unregisterBroker(
   image: ClusterImage,

@@ -9,7 +9,7 @@ import type { Clock } from '../base/clock.ts'
 export interface BrokerSession {
   readonly brokerEpoch: number
   lastHeartbeatMs: number
-  /** False after the connection has ended on which the broker sent its heartbeats. */
+  /** False once the broker's heartbeat connection has closed. */
   isConnected: boolean
 }
 

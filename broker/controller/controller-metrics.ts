@@ -5,7 +5,7 @@ import { Meter } from '../metrics/meter.ts'
 import type { RaftVote } from '../raft/raft.ts'
 import type { MetadataRecord } from '../wire/metadata-record.ts'
 
-/** The measurements of a controller. `node/controller-mbeans.ts` has their names in Kafka. */
+/** Controller metrics. `node/controller-mbeans.ts` exposes them under Kafka's MBean names. */
 export class ControllerMetrics {
   startedCommandCount = 0
   expiredSessionCount = 0
@@ -27,7 +27,7 @@ export class ControllerMetrics {
     this.uncleanElections = new Meter(clock)
   }
 
-  /** Counts the records of a command. The image does not contain them yet. */
+  /** Updates the metrics for a command's records. Call it before the records are applied to the image. */
   countRecords(records: readonly MetadataRecord[], image: ClusterImage): void {
     this.appendedRecords.mark(records.length)
     for (const record of records) {

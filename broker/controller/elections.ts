@@ -18,8 +18,8 @@ import { type ElectionSettings, type PartitionChange, partitionChangeRecords } f
 export type ElectionPolicy = (topic: string) => ElectionSettings
 
 /**
- * Returns a policy that reads the election settings from the image, once per topic. Create a new policy for
- * each command, because a policy does not contain later config changes.
+ * Returns a policy that reads the election settings from the image, once per topic. Create a new policy for each
+ * command, because a policy does not see later config changes.
  */
 export function electionPolicy(
   image: ClusterImage,
@@ -48,7 +48,7 @@ export function leaderCheck(image: ClusterImage): (brokerId: number, directoryId
   }
 }
 
-/** Removes `brokerId` from the in-sync replicas and elects other leaders. */
+/** Removes `brokerId` from every ISR and elects new leaders. */
 export function recordsForLostBroker(
   image: ClusterImage,
   brokerId: number,

@@ -41,7 +41,7 @@ export class MetadataSnapshots {
   }
   #bytesSinceLast = 0
   #lastMs: number
-  /** The size and monotonic time of the last snapshot. Until then, 0 and the start of the node. */
+  /** The size and monotonic time of the last snapshot. Initially 0 and the node's start time. */
   lastWritten: { readonly sizeBytes: number; readonly atMs: number }
 
   constructor(

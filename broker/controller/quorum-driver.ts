@@ -303,7 +303,7 @@ export class QuorumDriver {
     this.#runEffects(this.#raft.onFetch(replicaId, fetchOffset, this.#nowMs))
   }
 
-  /** Records that a voter is alive, because it loads a snapshot. */
+  /** Records that a voter is alive, because it is fetching a snapshot. */
   onSnapshotFetch(voterId: number): void {
     this.#raft.onSnapshotFetch(voterId, this.#nowMs)
   }

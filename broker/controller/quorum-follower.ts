@@ -18,7 +18,7 @@ import type { LoadedSnapshot, SnapshotStore } from './snapshot-store.ts'
 /** Maximum wait of a fetch at the leader. It must be much shorter than the fetch timeout. */
 const MAX_FETCH_WAIT_MS = 500
 
-/** Pause after a failed fetch. controller.quorum.retry.backoff.ms */
+/** Backoff after a failed fetch. controller.quorum.retry.backoff.ms */
 const RETRY_BACKOFF_MS = 20
 
 /** The parts of the quorum driver that the follower uses. */
@@ -169,9 +169,9 @@ export function epochEndIn(log: PartitionLog, epoch: number) {
 }
 
 /**
- * Starts the log at the end of the snapshot if it ends earlier or diverges from the snapshot. Deletes all
- * records, because the snapshot contains them. This is necessary if the snapshot came from another node, or
- * if records were lost in a power failure.
+ * Resets the log to the snapshot's end offset if the log is behind the snapshot or diverges from it. Deletes all
+ * records, because the snapshot contains them. This is necessary if the snapshot came from another node, or if records
+ * were lost in a power failure.
  */
 export function startLogAtSnapshot(log: PartitionLog, id: SnapshotId): void {
   const isBehind = log.logEndOffset < id.endOffset

@@ -6,7 +6,6 @@ interface WaitingFetch {
   readonly wake: () => void
 }
 
-/** The fetch requests that wait. */
 export class QuorumWaiters {
   readonly #clock: Clock
   readonly #waiters = new Set<WaitingFetch>()

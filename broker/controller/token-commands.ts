@@ -102,7 +102,7 @@ function requireSecretKey({ secretKey }: DelegationTokenSettings): string {
   return secretKey
 }
 
-/** Clients request the default time with a value that is not positive. */
+/** Caps a requested duration at the configured one. Zero or a negative value selects the configured duration. */
 function shorter(requestedMs: Int64, limitMs: number): number {
   const requested = clampInt64(requestedMs)
   return requested > 0 ? Math.min(requested, limitMs) : limitMs

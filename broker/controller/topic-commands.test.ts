@@ -137,7 +137,7 @@ describe('deleteTopics', () => {
   const remove = (topics: { name: string | null; topicId: string }[], topicNames: string[] = []) =>
     fixture.controller.submit((image) => deleteTopics(image, { topics, topicNames, timeoutMs: 1_000 }))
 
-  it('deletes topics by name and by id, and gives a topic that is created again a new id', async () => {
+  it('deletes topics by name and by id, and gives a re-created topic a new id', async () => {
     const first = await make({ name: 'a' })
     await remove([], ['a'])
     const second = await make({ name: 'a' })

@@ -399,7 +399,7 @@ function addPartitions(
   )
 }
 
-/** Returns the error fields of a result. Any error other than KafkaError is a bug and is thrown again. */
+/** Returns the error fields of a result. Any error other than KafkaError is a bug and is rethrown. */
 export function errorFields(error: unknown): { readonly errorCode: number; readonly errorMessage: string } {
   if (!(error instanceof KafkaError)) throw error
   return { errorCode: errorCode(error.errorName), errorMessage: error.message }

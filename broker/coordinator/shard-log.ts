@@ -106,7 +106,7 @@ export class ShardLog {
     return this.partition.highWatermark > this.#lastAppendedOffset
   }
 
-  /** Resolves when all records are committed that were appended before this call. Rejects with KafkaError. */
+  /** Resolves when all previously appended records are committed. Rejects with KafkaError. */
   waitForCommit(): Promise<void> {
     if (this.isCommitted) return Promise.resolve()
     const { partition } = this

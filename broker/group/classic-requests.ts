@@ -1,6 +1,5 @@
 /**
- * Handles requests of the classic protocol. The group is a classic group, or a consumer group with members of the
- * classic protocol during a migration.
+ * Handles classic protocol requests, both for classic groups and for consumer groups that still have classic members.
  */
 import type { HeartbeatRequest } from '../wire/generated/heartbeat.ts'
 import type { JoinGroupRequest } from '../wire/generated/join-group.ts'
@@ -91,7 +90,7 @@ function leaveOutcomes(members: readonly LeavingMember[], outcomes: readonly Err
   }))
 }
 
-/** The classic group of a request that requires membership. @throws KafkaError UNKNOWN_MEMBER_ID. */
+/** Returns the classic group for a request that only members can send. @throws KafkaError UNKNOWN_MEMBER_ID. */
 function memberGroup(shard: GroupShard, groupId: string): ClassicGroup {
   const group = shard.groupsContaining(groupId) === shard.classic ? shard.classic.find(groupId) : undefined
   if (group === undefined) throw new KafkaError('UNKNOWN_MEMBER_ID')

@@ -61,7 +61,7 @@ export interface GroupCoordinatorOptions {
   readonly replicas: CoordinatorReplicas
   readonly image: ClusterImage
   readonly settings: () => BrokerGroupSettings
-  /** The settings of one group. The configs of the group override the configs of the broker. */
+  /** The settings of one group. The configs of the group override the broker configs. */
   readonly groupSettings: (groupId: string) => GroupSettings
   readonly logger: Logger
   /** The stored states of share partitions. */
@@ -121,7 +121,7 @@ export class GroupCoordinator implements LeadershipListener {
     this.#shards.onNotLeader(topic, partition)
   }
 
-  /** Ends all timers and rejects waiting requests with NOT_COORDINATOR. */
+  /** Cancels all timers and rejects waiting requests with NOT_COORDINATOR. */
   stop(): void {
     this.#shards.stop()
   }
@@ -196,7 +196,10 @@ export class GroupCoordinator implements LeadershipListener {
     return shard.read(() => shard.consumerRequests.describe(groupId))
   }
 
-  /** The share group requests of the shard that stores a group. @throws KafkaError NOT_COORDINATOR and others. */
+  /**
+   * Returns the share group request handler of the shard that stores a group.
+   * @throws KafkaError NOT_COORDINATOR and others.
+   */
   shareRequestsOf(groupId: string): ShareRequests {
     return this.shardOf(groupId).shareRequests
   }

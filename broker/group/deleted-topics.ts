@@ -1,7 +1,7 @@
 /**
- * Detects deleted topics that have committed offsets. A topic can also have been created again with the same name.
- * The metadata image does not contain deleted topics, so this class stores the topic ids. A topic that was never in
- * the image counts as deleted only after some time, because the image may not be up to date.
+ * Detects deleted topics that have committed offsets. This includes topics that were re-created with the same name. The
+ * metadata image does not contain deleted topics, so this class stores the topic ids. A topic that was never in the
+ * image counts as deleted only after some time, because the image may not be up to date.
  */
 import type { TopicsImage } from '../metadata/topics.ts'
 import type { Uuid } from '../wire/reader.ts'
@@ -36,7 +36,7 @@ export class DeletedTopics {
     return true
   }
 
-  /** Keeps only these topics. No group has committed offsets for other topics. */
+  /** Stops tracking all topics except these, which still have committed offsets. */
   retain(topics: ReadonlySet<string>): void {
     for (const topic of this.#seen.keys()) if (!topics.has(topic)) this.#seen.delete(topic)
   }

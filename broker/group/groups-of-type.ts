@@ -105,6 +105,6 @@ export interface GroupsOfType {
   decideRemoval(groupId: string): readonly CoordinatorRecord[]
   /** Called after the records of a group were deleted, to remove it from memory. */
   onRemoved(groupId: string): void
-  /** Ends all timers and rejects waiting requests with NOT_COORDINATOR. */
+  /** Cancels all timers and rejects waiting requests with NOT_COORDINATOR. */
   close(): void
 }

@@ -73,5 +73,5 @@ export const MAX_LOOKUP_MS = 12 * SECOND_MS
  */
 export const REGEX_MIN_REFRESH_MS = 10 * SECOND_MS
 
-/** Pause before the coordinator tries again to remove a member after a failed append. */
+/** Backoff before the coordinator tries again to remove a member after a failed append. */
 export const FENCE_RETRY_MS = 500

@@ -72,7 +72,7 @@ export function decideCommit(
       if (count >= MAX_GROUP_OFFSETS) return 'INVALID_COMMIT_OFFSET_SIZE'
       count += 1
     }
-    // A record with an expiry time has no leader epoch. So the offset in memory has no leader epoch either.
+    // The record version with an expiry time has no leader epoch. So the offset in memory has no leader epoch either.
     const leaderEpoch = expireTimestamp === NO_EXPIRY ? committed.leaderEpoch : -1
     const value = { ...committed, leaderEpoch, commitTimestamp: nowMs, expireTimestamp, topicId: ZERO_UUID }
     records.push({ type: 'offset', group, topic, partition, value })
@@ -218,10 +218,7 @@ function tombstones(group: string, topic: string, offsets: TopicOffsets): Classi
   return [...offsets.keys()].map((partition) => ({ type: 'offset', group, topic, partition, value: null }))
 }
 
-/**
- * Limits a time from a client, which can be any int64. The result is a safe integer and not equal to
- * `NO_EXPIRY`.
- */
+/** Clamps a time from a client, which can be any int64. The result is a safe integer and not equal to `NO_EXPIRY`. */
 function clampedTime(timeMs: number): number {
   return Math.min(Math.max(0, timeMs), Number.MAX_SAFE_INTEGER)
 }

@@ -43,7 +43,7 @@ export interface GroupShardOptions {
   readonly settings: () => BrokerGroupSettings
   readonly groupSettings: (groupId: string) => GroupSettings
   readonly newMemberId: (prefix: string) => string
-  /** The stored states of share partitions. */
+  /** Access to the stored state of share partitions. */
   readonly shareStates: ShareStateStore
   readonly inBackground: (task: Promise<void>) => void
 }
@@ -54,9 +54,9 @@ export class GroupShard implements CoordinatorShard {
   readonly state = new ShardState()
   readonly classic: ClassicGroups
   readonly consumer: ConsumerGroups
-  /** Requests of the consumer protocol. */
+  /** Consumer protocol requests. */
   readonly consumerRequests: ConsumerRequests
-  /** Requests of the classic protocol to consumer groups. */
+  /** Classic protocol requests to consumer groups. */
   readonly classicMembers: ClassicMembers
   readonly share: ShareGroups
   /** Requests to share groups. */

@@ -25,20 +25,19 @@ const FIRST_VERSION_WITH_FOLLOWER_FETCH = 11
 /** First version whose clients can decompress zstd (KIP-110). */
 const FIRST_VERSION_WITH_ZSTD = 10
 
-/** First version whose clients know KAFKA_STORAGE_ERROR. */
+/** First version whose clients support KAFKA_STORAGE_ERROR. */
 const FIRST_VERSION_WITH_STORAGE_ERROR = 6
 
 /**
  * Fetch (key 1), v4-v18.
  *
- * This is a long poll: the broker responds when enough records are available, or when the requested time has
- * passed. Batches are always complete, and the first batch may exceed all limits (KIP-74). The broker sends
- * records in their stored format. Requests before v10 get an error for topics with `compression.type=zstd`
- * (KIP-110).
+ * This is a long poll: the broker responds when enough records are available, or when the requested time has passed.
+ * Batches are always complete, and the first batch may exceed all limits (KIP-74). The broker sends records in their
+ * stored format. Requests before v10 get an error for topics with `compression.type=zstd` (KIP-110).
  *
- * A request with a replica id comes from a follower. The follower reads up to the log end offset. Its fetch
- * offset shows the leader which records the follower has. From v11 on, consumers can also read from
- * followers, up to the high watermark that the follower knows (KIP-392).
+ * A request with a replica id comes from a follower. The follower reads up to the log end offset. Its fetch offset
+ * shows the leader which records the follower has. From v11 onwards, consumers can also read from followers, up to the
+ * high watermark that the follower knows (KIP-392).
  */
 export const fetchHandler = brokerHandler({
   api: fetch,
@@ -142,7 +141,7 @@ function isolationOf(request: FetchRequest): IsolationLevel {
 }
 
 /**
- * Returns true if the broker can respond immediately: after an error, without a wait time, or when the
+ * Returns true if the broker can respond immediately: after an error, if the maximum wait time is 0, or when the
  * requested number of bytes is available.
  */
 function isEnough(request: FetchRequest, results: readonly TargetResult[]): boolean {
@@ -161,9 +160,8 @@ function bytesOf(results: readonly TargetResult[]): number {
 }
 
 /**
- * Returns a function that returns how many bytes the partitions have grown since this call. It counts only
- * bytes that readers with this isolation level can read. The broker uses the number to avoid reads that would
- * return too few records.
+ * Returns a function that returns the bytes added to the partitions since this call. It counts only bytes that readers
+ * with this isolation level can read. The broker uses the number to avoid reads that would return too few records.
  */
 function trackGrowth(partitions: readonly Partition[], isolation: IsolationLevel): () => number {
   const before = partitions.map((partition) => ({

@@ -103,7 +103,7 @@ describe('Metadata', () => {
     expect(full.topics[0]?.topicAuthorizedOperations).toBe(3_576)
   })
 
-  it('finds topics by id from v12 on', async () => {
+  it('finds topics by id from v12 onwards', async () => {
     const byId = await send({ topics: [{ name: null, topicId }] }, 12)
     expect(byId.topics[0]).toMatchObject({ errorCode: 0, name: 't', topicId })
     const unknown = 'AAAAAAAAAAAAAAAAAAAAZQ'

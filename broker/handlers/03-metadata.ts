@@ -103,7 +103,7 @@ function topicsFor(
   const requested = request.topics ?? []
   const ids = new Set(requested.map(({ topicId }) => topicId).filter((topicId) => topicId !== ZERO_UUID))
   if (version >= FIRST_VERSION_WITH_TOPIC_IDS && ids.size > 0) {
-    // If one topic has an id, the broker reads only the ids. Clients then send null or empty names.
+    // If any requested topic has an id, the broker reads only the ids. Clients then send null or empty names.
     return Array.from(ids, (topicId) => {
       const topic = image.topics.getById(topicId)
       if (topic === undefined) return topicError({ name: null, topicId, error: 'UNKNOWN_TOPIC_ID' })

@@ -57,7 +57,7 @@ describe('OffsetCommit', () => {
   it.each([
     [8, 'ILLEGAL_GENERATION'],
     [9, 'GROUP_ID_NOT_FOUND'],
-  ])('returns an error of the group for each partition in v%i', async (version, error) => {
+  ])('repeats a group-level error for each partition in v%i', async (version, error) => {
     const fixture = new GroupFixture()
     const response = await fixture.call(offsetCommitHandler, offsetCommit, {
       version,

@@ -16,14 +16,14 @@ const FIRST_VERSION_WITH_GROUP_ERRORS = 9
 
 type Context = RequestContext<BrokerServices>
 
-/** The check of one partition in the request: an error, or an offset for the coordinator. */
+/** The validation result for one partition in the request: an error, or an offset for the coordinator. */
 type CheckedPartition =
   | { readonly error: ErrorName; readonly offset: null }
   | { readonly error: null; readonly offset: OffsetToCommit }
 
 /**
- * OffsetCommit (key 8), v2-v10: commits offsets of a group. Each partition has its own error. The response
- * has no field for an error of the whole group, so each partition contains this error.
+ * OffsetCommit (key 8), v2-v10: commits offsets of a group. Each partition has its own error. The response has no field
+ * for a group-level error, so it is repeated for each partition.
  */
 export const offsetCommitHandler = brokerHandler({
   api: offsetCommit,

@@ -82,7 +82,7 @@ describe('OffsetFetch', () => {
     ])
   })
 
-  it('returns an error of the group in the correct field for each version', async () => {
+  it('returns a group-level error in the correct field for each version', async () => {
     const fixture = await committed()
     fixture.moveCoordinator({ leaderId: 2, leaderEpoch: 1, partitionEpoch: 1 })
     const code = errorCode('NOT_COORDINATOR')

@@ -116,7 +116,7 @@ async function fetchAllowed(
   })
 }
 
-/** From v9 on, members send their member id and epoch. */
+/** From v9 onwards, members send their member id and epoch. */
 function optionsOf({ memberId, memberEpoch }: OffsetFetchRequestGroup, requireStable: boolean) {
   return { requireStable, fetcher: { memberId, memberEpoch } }
 }

@@ -48,7 +48,7 @@ describe('FindCoordinator', () => {
     await expect.poll(async () => (await single('t', 2, TRANSACTION)).errorCode).toBe(0)
   })
 
-  it('returns the coordinators of share partitions from v6 on', async () => {
+  it('returns the coordinators of share partitions from v6 onwards', async () => {
     const known = 'g:AAECAwQFBgcICQoLDA0ODw:0'
     const send = async (version: number) => {
       const { coordinators } = await cluster.call(

@@ -128,7 +128,7 @@ describe('CreateTopics', () => {
     expect(errorNameOf(found.topics[0]?.errorCode ?? 0)).toBe('UNKNOWN_TOPIC_OR_PARTITION')
   })
 
-  it('rejects a topic that is in the request twice in all versions, also with a very long name', async () => {
+  it('rejects a duplicate topic in all versions, even with a very long name', async () => {
     for (const name of ['double', 'x'.repeat(32_000)]) {
       for (const version of [2, 4, 7]) {
         const { topics } = await create([{ name }, { name }], version)

@@ -30,7 +30,7 @@ export const deleteRecordsHandler = brokerHandler({
         ),
       ),
     }))
-    return { topics: await Promise.all(topics) } // the size of the request limits the number of parallel deletions
+    return { topics: await Promise.all(topics) } // concurrency is bounded by the request size
   },
 })
 

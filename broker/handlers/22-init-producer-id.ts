@@ -3,7 +3,7 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import { brokerHandler } from './services.ts'
 import { fencedErrorCode } from './transaction-errors.ts'
 
-/** First version whose clients know PRODUCER_FENCED. */
+/** First version whose clients support PRODUCER_FENCED. */
 const FIRST_VERSION_WITH_PRODUCER_FENCED = 4
 
 const NO_PRODUCER = { producerId: -1, producerEpoch: -1 }

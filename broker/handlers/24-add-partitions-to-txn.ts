@@ -10,7 +10,7 @@ import { type BrokerServices, brokerHandler } from './services.ts'
 /** First version in which one request can contain several transactions. */
 const FIRST_VERSION_WITH_TRANSACTION_LIST = 4
 
-/** First version whose clients know PRODUCER_FENCED. */
+/** First version whose clients support PRODUCER_FENCED. */
 const FIRST_VERSION_WITH_PRODUCER_FENCED = 2
 
 /** The transaction protocol of producers that add partitions themselves. */
@@ -22,8 +22,8 @@ type Topics = readonly { readonly name: string; readonly partitions: readonly nu
 type PartitionErrors = (topic: string, partition: number) => ErrorName
 
 /**
- * AddPartitionsToTxn (key 24), v0-v5. Up to v3, clients add partitions to their transaction. From v4 on,
- * brokers add partitions to several transactions, or verify them.
+ * AddPartitionsToTxn (key 24), v0-v5. Up to v3, clients add partitions to their transaction. From v4 onwards, brokers
+ * add partitions to several transactions, or verify them.
  */
 export const addPartitionsToTxnHandler = brokerHandler({
   api: addPartitionsToTxn,

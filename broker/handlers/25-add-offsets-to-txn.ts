@@ -5,7 +5,7 @@ import { OFFSETS_TOPIC } from './internal-topics.ts'
 import { brokerHandler } from './services.ts'
 import { fencedErrorCode } from './transaction-errors.ts'
 
-/** First version whose clients know PRODUCER_FENCED. */
+/** First version whose clients support PRODUCER_FENCED. */
 const FIRST_VERSION_WITH_PRODUCER_FENCED = 2
 
 const TRANSACTION_PROTOCOL_V1 = 1

@@ -6,15 +6,15 @@ import { fencedErrorCode } from './transaction-errors.ts'
 /** First version in which each transaction increases the producer epoch (KIP-890). */
 const FIRST_VERSION_WITH_NEW_EPOCH = 5
 
-/** First version whose clients know PRODUCER_FENCED. */
+/** First version whose clients support PRODUCER_FENCED. */
 const FIRST_VERSION_WITH_PRODUCER_FENCED = 2
 
 const TRANSACTION_PROTOCOL_V1 = 1
 
 /**
- * EndTxn (key 26), v0-v5: commits or aborts a transaction. The response is sent when the coordinator has
- * stored the decision. The coordinator writes the markers afterwards. From v5 on, the response contains the
- * next producer epoch (KIP-890).
+ * EndTxn (key 26), v0-v5: commits or aborts a transaction. The response is sent when the coordinator has stored the
+ * decision. The coordinator writes the markers afterwards. From v5 onwards, the response contains the next producer
+ * epoch (KIP-890).
  */
 export const endTxnHandler = brokerHandler({
   api: endTxn,

@@ -11,8 +11,8 @@ import { type BrokerServices, brokerHandler } from './services.ts'
 const COMMIT_TIMEOUT_MS = 15_000
 
 /**
- * WriteTxnMarkers (key 27), v1-v2: writes transaction markers to partitions. Coordinators send it, and also
- * operators who abort a hanging transaction. The response is sent when all in-sync replicas have the markers.
+ * WriteTxnMarkers (key 27), v1-v2: writes transaction markers to partitions. Coordinators send it. Operators also use
+ * it to abort a hanging transaction. The response is sent when all in-sync replicas have the markers.
  */
 export const writeTxnMarkersHandler = brokerHandler({
   api: writeTxnMarkers,
@@ -34,7 +34,7 @@ export const writeTxnMarkersHandler = brokerHandler({
         })),
       ),
     }))
-    return { markers: await Promise.all(responses) } // the size of the request limits the number of parallel appends
+    return { markers: await Promise.all(responses) } // concurrency is bounded by the request size
   },
   fail: (error, { markers }) => ({
     markers: markers.map(({ producerId, topics }) => ({

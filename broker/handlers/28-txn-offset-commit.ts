@@ -10,7 +10,7 @@ import type { Session } from './session.ts'
 /** First version that also adds the group's offsets partition to the transaction (KIP-890). */
 const FIRST_VERSION_THAT_ADDS_PARTITION = 5
 
-/** First version whose clients know TRANSACTION_ABORTABLE. */
+/** First version whose clients support TRANSACTION_ABORTABLE. */
 const FIRST_VERSION_WITH_TRANSACTION_ABORTABLE = 4
 
 const DEFAULT_RETENTION = -1
@@ -30,8 +30,8 @@ const RETRIABLE: ReadonlySet<ErrorName> = new Set([
 ])
 
 /**
- * TxnOffsetCommit (key 28), v0-v5: stores offsets that are committed together with the transaction. From v5
- * on, the request also adds the group's offsets partition to the transaction (KIP-890).
+ * TxnOffsetCommit (key 28), v0-v5: stores offsets that are committed together with the transaction. From v5 onwards,
+ * the request also adds the group's offsets partition to the transaction (KIP-890).
  */
 export const txnOffsetCommitHandler = brokerHandler({
   api: txnOffsetCommit,

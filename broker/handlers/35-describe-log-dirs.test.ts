@@ -44,7 +44,7 @@ describe('DescribeLogDirs', () => {
     ).toEqual([])
   })
 
-  it('returns the disk space from v4 on', async () => {
+  it('returns the disk space from v4 onwards', async () => {
     const directory = await send(null, 4)
     expect(directory?.totalBytes).toBeGreaterThan(0)
     expect((await send(null, 3))?.totalBytes).toBe(-1)

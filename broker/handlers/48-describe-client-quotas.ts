@@ -30,7 +30,7 @@ export const describeClientQuotasHandler = brokerHandler({
   fail: (error) => ({ errorCode: error.code, errorMessage: error.message, entries: null }),
 })
 
-/** With `strict`, the entity has only the types in the filter. */
+/** With `strict`, the entity must have only the types in the filter. */
 function matches(
   { components, strict }: DescribeClientQuotasRequest,
   entity: ClientQuotas['entity'],

@@ -7,8 +7,8 @@ import { brokerHandler } from './services.ts'
 const MAX_PATTERN_LENGTH = 256
 
 /**
- * ListTransactions (key 66), v0-v2: returns the transactions of this coordinator. The filters are the state,
- * the producer id, the duration (from v1 on) and a regular expression for the transactional id (from v2 on).
+ * ListTransactions (key 66), v0-v2: returns the transactions of this coordinator. The filters are the state, the
+ * producer id, the duration (from v1 onwards) and a regular expression for the transactional id (from v2 onwards).
  */
 export const listTransactionsHandler = brokerHandler({
   api: listTransactions,

@@ -21,7 +21,7 @@ export const shareGroupDescribeHandler = brokerHandler({
           ? { ...group, authorizedOperations: authorizedOperations(session, 'GROUP', groupId) }
           : group
       }),
-    ), // the size of the request limits the number of parallel tasks
+    ), // concurrency is bounded by the request size
   }),
 })
 

@@ -19,11 +19,11 @@ type RequestedTopics =
   | null
 
 /**
- * DescribeShareGroupOffsets (key 90), v0-v1: returns the start offsets of share groups, and their lag: the
- * number of records that are not yet delivered.
+ * DescribeShareGroupOffsets (key 90), v0-v1: returns the start offsets of share groups, and their lag: the number of
+ * records that are not yet processed.
  *
- * The lag is -1 before the first fetch of the group, or if the leader of the partition does not respond. A
- * missing group returns no offsets and no error. Source: KIP-932, KIP-1226.
+ * The lag is -1 before the first fetch of the group, or if the leader of the partition does not respond. A missing
+ * group returns no offsets and no error. Source: KIP-932, KIP-1226.
  */
 export const describeShareGroupOffsetsHandler = brokerHandler({
   api: describeShareGroupOffsets,
@@ -38,7 +38,7 @@ export const describeShareGroupOffsetsHandler = brokerHandler({
           return { groupId, errorCode: error.code, errorMessage: error.message, topics: [] }
         }
       }),
-    ), // the size of the request limits the number of parallel tasks
+    ), // concurrency is bounded by the request size
   }),
 })
 

@@ -17,7 +17,7 @@ import { ZERO_UUID } from '../wire/reader.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
 import { brokerTable } from './table.ts'
 
-/** Lists are filtered, so they have no error. The other requests need no permission. */
+/** APIs that return no authorization error: they either filter their results or need no permission. */
 const WITHOUT_ERROR: ReadonlySet<number> = new Set([16, 17, 18, 36, 38, 39, 40, 41, 60, 66, 71, 72, 88, 89])
 
 /** The cluster with one user, alice, who has no permissions at the start. */

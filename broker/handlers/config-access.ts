@@ -21,8 +21,8 @@ export function requireConfigAccess(
 }
 
 /**
- * Returns the resources whose configs the client may change, and a result for each other resource. With no denied
- * resource, `allowed` is the same list.
+ * Returns the resources whose configs the client may change, and an error result for each denied resource. With no
+ * denied resource, `allowed` is the same list.
  */
 export function splitByConfigAccess<Resource extends ConfigResource>(
   resources: readonly Resource[],

@@ -50,7 +50,7 @@ export function failAlterConfigs(
   }
 }
 
-/** Creates the error response of ElectLeaders, which has a field for an error of the whole request. */
+/** Creates the error response of ElectLeaders, which has a field for a request-level error. */
 export function failElectLeaders(error: KafkaError, request: ElectLeadersRequest): ElectLeadersResponseInput {
   const { errorCode, errorMessage } = fieldsOf(error)
   return {

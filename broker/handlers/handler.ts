@@ -18,7 +18,7 @@ export interface RequestContext<Services> {
   readonly version: number
   readonly clientId: string
   readonly session: Session
-  /** The client of a request that a broker has forwarded in an Envelope. */
+  /** The original client, if a broker has forwarded the request in an Envelope. */
   readonly forwardedFor?: Principal
   readonly services: Services
   /** Memory for large byte fields of the response. */
@@ -32,10 +32,9 @@ export interface RequestContext<Services> {
 }
 
 /**
- * The handler of one API. `handle` returns null only if the protocol requires no response (acks=0). `fail`
- * creates the response for an error of the whole request. If `fail` is missing, the connection is closed. The
- * types of the request and the response are checked in `defineHandler`, because they are not part of this
- * type.
+ * The handler of one API. `handle` returns null only if the protocol requires no response (acks=0). `fail` creates the
+ * response for a request-level error. If `fail` is missing, the connection is closed. The types of the request and the
+ * response are checked in `defineHandler`, because they are not part of this type.
  */
 export interface AnyHandler<Services> {
   readonly api: AnyApiCodec

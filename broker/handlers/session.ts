@@ -37,7 +37,7 @@ export interface SessionSecurity {
   readonly mapPrincipal: PrincipalMapping
 }
 
-/** Every client is ANONYMOUS and may do everything. */
+/** Every client is ANONYMOUS and has full access. */
 export const NO_SECURITY: SessionSecurity = { sasl: null, access: null, mapPrincipal: (name) => name }
 
 /** The error of a denied request for each resource type. */
@@ -89,17 +89,20 @@ export class Session {
     return this.#access !== null
   }
 
-  /** Returns true if the client may use the operation on the resource. */
+  /** Returns true if the client may perform the operation on the resource. */
   authorize(operation: Operation, type: ResourceType, name: string): boolean {
     return this.#access === null || this.#access.allows(this.#requester, operation, { type, name })
   }
 
-  /** As `authorize`, and logs the decision. Use it for what the client has requested, and `authorize` to filter lists. */
+  /**
+   * Like `authorize`, but also logs the decision. Use it for resources that the client names. Use `authorize` to filter
+   * lists.
+   */
   check(operation: Operation, type: ResourceType, name: string): boolean {
     return this.#access === null || this.#access.check(this.#requester, operation, { type, name })
   }
 
-  /** As `check`, for operations that a permission on the cluster allows for all topics. */
+  /** Like `check`, but accepts a permission on either the topic or the cluster. */
   checkTopicOrCluster(operation: 'CREATE' | 'DELETE', topic: string): boolean {
     const needsCluster =
       !this.authorize(operation, 'TOPIC', topic) && this.authorize(operation, 'CLUSTER', CLUSTER_NAME)
@@ -108,17 +111,23 @@ export class Session {
       : this.check(operation, 'TOPIC', topic)
   }
 
-  /** Returns true if the client may use the operation on at least one resource of this type. */
+  /** Returns true if the client may perform the operation on at least one resource of this type. */
   authorizeAny(operation: Operation, type: ResourceType): boolean {
     return this.#access === null || this.#access.allowsAny(this.#requester, operation, type)
   }
 
-  /** Throws unless the client may use the operation on the resource. @throws KafkaError, for example TOPIC_AUTHORIZATION_FAILED. */
+  /**
+   * Throws unless the client may perform the operation on the resource.
+   * @throws KafkaError, for example TOPIC_AUTHORIZATION_FAILED.
+   */
   require(operation: Operation, type: ResourceType, name: string): void {
     if (!this.check(operation, type, name)) throw new KafkaError(DENIED[type])
   }
 
-  /** Throws unless the client may use the operation on the cluster. @throws KafkaError CLUSTER_AUTHORIZATION_FAILED. */
+  /**
+   * Throws unless the client may perform the operation on the cluster.
+   * @throws KafkaError CLUSTER_AUTHORIZATION_FAILED.
+   */
   requireCluster(operation: Operation): void {
     if (this.#access !== null) this.require(operation, 'CLUSTER', CLUSTER_NAME)
   }

@@ -17,7 +17,7 @@ import { MIB, SECOND_MS } from '../base/units.ts'
 import { nodeHttp } from './node-http.ts'
 
 const CONNECT_TIMEOUT_MS = 15 * SECOND_MS
-/** Shorter than the usual limits of servers, so that the client closes an idle connection first. */
+/** Shorter than typical server idle timeouts, so that the client closes an idle connection first. */
 const IDLE_TIMEOUT_MS = 3 * SECOND_MS
 /** By default, an SSH server rejects more than 10 parallel logins. */
 const MAX_PROXY_CONNECTIONS = 4
@@ -25,10 +25,10 @@ const MAX_CONNECTIONS = 64
 const MAX_RESPONSE_BYTES = 64 * MIB
 const MAX_REDIRECTS = 5
 
-/** How to connect to an HTTP service. Another thread can receive this object. */
+/** How to connect to an HTTP service. Plain data, so it can be sent to a worker thread. */
 export interface HttpEndpoint {
   readonly url: string
-  /** The value of the header `Authorization`; null without authentication. */
+  /** The value of the `Authorization` header; null without authentication. */
   readonly authorization: string | null
   /** The client certificate, and certificates to trust in addition to the public authorities. */
   readonly tls?: TlsIdentity | undefined
@@ -56,7 +56,7 @@ export interface HttpResponse {
   readonly text: string
 }
 
-/** Returns the value of the header `Authorization` for a user (RFC 7617). */
+/** Returns the value of the `Authorization` header for a user (RFC 7617). */
 export function basicAuthorization(username: string, password: string): string {
   return `Basic ${Buffer.from(`${username}:${password}`).toString('base64')}`
 }
@@ -164,7 +164,7 @@ class EndpointAgent extends nodeHttp.Agent {
 async function connect(network: Network, { url, proxy, tls: identity = {} }: HttpEndpoint) {
   const { protocol, hostname, port } = new URL(url)
   const hasTls = protocol === 'https:'
-  // A service often has a public certificate although the brokers have a private one.
+  // A service often uses a public CA even if the brokers use a private one.
   const needsPublicAuthorities = identity.trusted !== undefined && hostname !== '127.0.0.1'
   const trust = needsPublicAuthorities
     ? { trusted: [identity.trusted, ...tls.rootCertificates].join('\n') }
@@ -178,7 +178,7 @@ async function connect(network: Network, { url, proxy, tls: identity = {} }: Htt
   })
 }
 
-/** A connection as the stream that `node:http` expects. Writes wait until the connection is open. */
+/** Adapts a connection to the stream that `node:http` expects. Writes wait until the connection is open. */
 class ConnectionStream extends Duplex {
   cancelIdleTimer = () => {}
   readonly #opened: Promise<NetworkConnection | null>
@@ -198,7 +198,7 @@ class ConnectionStream extends Duplex {
     )
   }
 
-  /** The agent calls this method of a socket. */
+  /** The HTTP agent expects every socket to have this method. */
   ref(): void {}
 
   override _read(): void {}

@@ -1,7 +1,7 @@
 /**
- * A small HTTP server on 127.0.0.1. It serves the control port, the page of the app, and services such as the
- * schema registry. Other web sites cannot reach it: the `Host` header must contain a loopback address, which
- * prevents DNS rebinding, and the `Origin` header must be allowed. Errors are JSON.
+ * A small HTTP server on 127.0.0.1. It serves the control port, the UI, and services such as the schema registry. Other
+ * web sites cannot reach it: the `Host` header must contain a loopback address, which prevents DNS rebinding, and the
+ * `Origin` header must be allowed. Errors are JSON.
  */
 import { timingSafeEqual } from 'node:crypto'
 import type http from 'node:http'
@@ -38,7 +38,7 @@ export interface HttpServerOptions {
    * certificates change.
    */
   readonly certificates?: (() => SecureContextOptions) | undefined
-  /** Headers of every response. */
+  /** Headers added to every response. */
   readonly headers?: Readonly<Record<string, string>>
   /** Maximum number of open connections. Default: 64. Further connections are closed. */
   readonly maxConnections?: number

@@ -2,7 +2,7 @@ import type http from 'node:http'
 import { createRequire } from 'node:module'
 
 /**
- * The module `node:http`. An `import` reads all its getters, which load the WebSocket client of Node.js and compile its
- * parser. Every thread of a cluster would pay for this with start time and memory.
+ * The module `node:http`. A normal `import` would evaluate all its getters, which load Node's WebSocket client. That
+ * would cost startup time and memory in every thread.
  */
 export const nodeHttp: typeof http = createRequire(import.meta.url)('node:http')

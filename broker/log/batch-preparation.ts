@@ -45,7 +45,7 @@ export class InvalidRecordsError extends KafkaError {
 export interface PreparationOptions {
   readonly config: LogConfig
   readonly nowMs: number
-  /** True: validate every record of every batch, as Kafka does. */
+  /** If true, validates every record of every batch, as Kafka does. */
   readonly isStrict: boolean
 }
 

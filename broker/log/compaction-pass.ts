@@ -301,8 +301,8 @@ class CompactionPass {
 
   #isKept({ payload, view }: BatchRecords, isPastHorizon: boolean): boolean {
     if (view.offset > this.#map.latestOffset) return true
-    // Records without a key were written before the topic was compacted. Compaction removes them, because no
-    // later record can have the same key.
+    // Records without a key were written before the topic was configured for compaction. Compaction removes them,
+    // because no later record can have the same key.
     if (view.keyStart < 0) return false
     if (view.valueStart < 0 && isPastHorizon) return false
     return view.offset >= this.#map.get(payload, view.keyStart, view.keyEnd)

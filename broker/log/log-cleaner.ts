@@ -48,7 +48,7 @@ export interface LogCleanerOptions {
   readonly logger: Logger
   readonly settings: LogCleanerSettings
   readonly logs: () => Iterable<PartitionLog>
-  /** Returns random bytes for the secret of each pass. */
+  /** Returns random bytes for seeding the key hash of each pass. */
   readonly seed: (byteCount: number) => Uint8Array
   /** Called after each pass to write the checkpoint. */
   readonly onCleaned: (log: PartitionLog) => void
@@ -233,7 +233,7 @@ class CleanerThrottle implements CompactionThrottle {
     await delay(this.#clock, Math.max(CLEANER_PAUSE_MS, this.#allowedAtMs - this.#nowMs))
     this.#nowMs = this.#clock.monotonicMs()
     this.#startedMs = this.#nowMs
-    // A pause does not allow a higher byte rate later.
+    // Idle time does not earn credit for a later burst.
     this.#allowedAtMs = Math.max(this.#allowedAtMs, this.#nowMs)
   }
 }

@@ -48,7 +48,7 @@ export interface LogManagerSettings extends LogCleanerSettings {
   readonly flushCheckIntervalMs: number
   /** producer.id.expiration.ms */
   readonly producerIdExpirationMs: number
-  /** True: validate every record of every produced batch. */
+  /** If true, validates every record of every produced batch. */
   readonly isStrict: boolean
 }
 

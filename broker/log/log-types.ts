@@ -69,8 +69,7 @@ export interface OpenLogOptions {
   readonly cleanedOffset?: number
   readonly handles?: FileHandles
   /**
-   * True: validate every record of every produced batch, as Kafka does. This takes additional time for each
-   * record.
+   * If true, validates every record of every produced batch, as Kafka does. This takes additional time for each record.
    */
   readonly isStrict?: boolean
   /** Called when the log start offset has changed, to write the checkpoint. */
@@ -111,7 +110,7 @@ export interface ReadOptions {
    * the log end offset.
    */
   readonly upperBoundOffset: number
-  /** True: return the first batch even if it is larger than `maxBytes` (KIP-74). */
+  /** If true, returns the first batch even if it is larger than `maxBytes` (KIP-74). */
   readonly minOneMessage: boolean
   /** Allocates the memory for the records. The log overwrites all bytes of the memory. Default: a new buffer. */
   readonly allocate?: Allocate

@@ -495,7 +495,7 @@ export class PartitionLog {
       this.#store.swap(group, newSegment, this.#config.fileDeleteDelayMs)
     } catch (error) {
       if (this.#store.isBroken) {
-        // The replacement is incomplete, so the log cannot be read. The next start completes the replacement.
+        // The segment swap is incomplete, so the log cannot be read. The next start completes it.
         this.#logger.error('failed to replace segments with a cleaned segment', {
           log: this.#name,
           reason: describeError(error),
@@ -546,7 +546,7 @@ export class PartitionLog {
     }
   }
 
-  /** Closes the active segment before `headers` are appended, and syncs it in the background. */
+  /** Rolls the active segment before `headers` are appended, and syncs it in the background. */
   #roll(headers: readonly BatchHeader[]): void {
     const baseOffset = this.#store.roll(headers)
     // The indexes of a closed segment must be synced too, so the next sync begins with this segment.

@@ -130,8 +130,8 @@ export class ProducerStates {
   }
 
   /**
-   * Rejects a batch if its transaction is not open in this partition. Accepts the batch if `guard` is valid,
-   * because the coordinator has then verified the transaction.
+   * Rejects a batch if its transaction is not open in this partition. Accepts the batch if the verification guard is
+   * valid, because the coordinator has then verified the transaction.
    * @throws KafkaError INVALID_PRODUCER_EPOCH, INVALID_TXN_STATE.
    */
   checkVerified(batch: UnverifiedBatch, guard: VerificationGuard | null): void {

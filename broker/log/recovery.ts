@@ -44,8 +44,8 @@ export interface RecoveryOptions {
 }
 
 /**
- * Suffixes of files that a crash can leave behind. The files can be deleted after interrupted segment
- * replacements were completed.
+ * Suffixes of files that a crash can leave behind. Recovery completes interrupted segment swaps, then deletes these
+ * files.
  */
 const UNFINISHED_FILE_SUFFIXES = [DELETED_SUFFIX, '.tmp', CLEANED_SUFFIX, SWAP_SUFFIX]
 

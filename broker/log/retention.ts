@@ -23,11 +23,10 @@ export interface RetentionInput {
 }
 
 /**
- * Returns the number of segments that can be deleted, starting with the oldest segment. A segment can be
- * deleted if it is too old, if the log is too large, or if it is below the log start offset. Segments at or
- * above the high watermark are kept. For topics with only the policy `compact`, age and size are ignored. Only
- * whole segments are deleted, so a log can exceed the limits by one segment. Source: retention.ms,
- * retention.bytes.
+ * Returns the number of segments that can be deleted, starting with the oldest segment. A segment can be deleted if it
+ * is too old, if the log is too large, or if it is below the log start offset. Segments at or above the high watermark
+ * are kept. For topics with only the `compact` policy, age and size are ignored. Only whole segments are deleted, so a
+ * log can exceed the limits by one segment. Source: retention.ms, retention.bytes.
  */
 export function countExpiredSegments(input: RetentionInput): number {
   const { segments, config } = input

@@ -16,10 +16,10 @@ export interface RollInput {
 }
 
 /**
- * Returns true if the active segment must be closed before an append, because of its size, its index or its
- * age. The age is the difference between the timestamps of the first batch and the appended batch. If a batch
- * has no timestamp, the time of the broker is used. Source: segment.bytes, segment.index.bytes, segment.ms,
- * segment.jitter.ms, max.compaction.lag.ms.
+ * Returns true if the active segment must be rolled before an append, because of its size, its index or its age. The
+ * age is the difference between the timestamps of the first batch and the appended batch. If a batch has no timestamp,
+ * the time of the broker is used. Source: segment.bytes, segment.index.bytes, segment.ms, segment.jitter.ms,
+ * max.compaction.lag.ms.
  */
 export function mustRoll(input: RollInput): boolean {
   const { activeSegment: active, config, headers } = input
@@ -41,10 +41,7 @@ function maxAgeMs({ segmentMs, maxCompactionLagMs, cleanupPolicy }: LogConfig): 
   return cleanupPolicy.isCompact ? Math.min(segmentMs, maxCompactionLagMs) : segmentMs
 }
 
-/**
- * Returns a delay that depends only on the name and the offset, so that partitions do not create new segments
- * at the same time.
- */
+/** Returns a jitter that depends only on the name and the offset, so that partitions do not roll at the same time. */
 function jitterMs({ config, activeSegment: active, logName }: RollInput): number {
   const limit = Math.min(config.segmentJitterMs, maxAgeMs(config))
   if (limit <= 0) return 0

@@ -96,7 +96,7 @@ export class SegmentStore {
     return this.#list.activeSegment.baseOffset
   }
 
-  /** Returns true if the active segment must be closed before `bytes` are appended. */
+  /** Returns true if the active segment must be rolled before `bytes` are appended. */
   mustRoll(bytes: Buffer, headers: readonly BatchHeader[], config: LogConfig): boolean {
     return mustRoll({
       activeSegment: this.#list.activeSegment,

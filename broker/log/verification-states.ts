@@ -2,10 +2,10 @@ import type { Int64 } from '../base/int64.ts'
 import type { BatchHeader } from '../wire/record-batch.ts'
 
 /**
- * Verifications of transactions before their first batch in a partition (KIP-890). The transaction coordinator
- * verifies that the partition belongs to the transaction. A guard is valid until a batch or a marker of the
- * producer is written, so a late response cannot reopen an ended transaction. The state exists only in memory.
- * Source: Kafka's VerificationStateEntry.
+ * Verifications of transactions before their first batch in a partition (KIP-890). The transaction coordinator verifies
+ * that the partition belongs to the transaction. Each verification has a guard (a token) that is valid until a batch or
+ * a marker of the producer is written, so a late response cannot reopen an ended transaction. The state exists only in
+ * memory. Source: Kafka's VerificationStateEntry.
  */
 
 /**
@@ -76,9 +76,9 @@ export class VerificationStates {
   }
 
   /**
-   * Returns the required first sequence number, or null if any number is allowed. This prevents a wrong order
-   * of batches: when a batch was rejected with a retriable error, later batches must wait for it. `isKnown`
-   * is true if the partition has batches of the producer.
+   * Returns the required first sequence number, or null if any number is allowed. This prevents reordering: when a
+   * batch was rejected with a retriable error, later batches must wait for it. `isKnown` is true if the partition has
+   * batches of the producer.
    */
   requiredSequence(batch: UnverifiedBatch, isKnown: boolean): number | null {
     const verification = this.#verifications.get(batch.producerId)

@@ -1,6 +1,6 @@
 /**
- * The effective configs of a broker. They combine the static configs from the start of the broker with the
- * dynamic configs from the metadata image. The values are typed and cached.
+ * The effective configs of a broker. They combine the static startup configs with the dynamic configs from the metadata
+ * image. The values are typed and cached.
  */
 import { type BrokerConfigs, brokerConfigsFrom } from '../config/broker-settings.ts'
 import { type GroupSettings, groupSettingsFrom } from '../config/group-settings.ts'

@@ -24,7 +24,7 @@ export class ClusterImage {
   lastEpoch = 0
 
   /**
-   * Replaces the content with the content of another image. Only for snapshots. Do not use `newImage`
+   * Replaces the content with the content of another image. Used only to load a snapshot. Do not use `newImage`
    * afterwards.
    */
   replaceWith(newImage: ClusterImage): void {

@@ -38,13 +38,13 @@ export class ConfigsImage {
     }
   }
 
-  /** Replaces all overrides with the overrides of another image. Only for snapshots. */
+  /** Replaces all overrides with the overrides of another image. Used only to load a snapshot. */
   replaceWith(newImage: ConfigsImage): void {
     this.#byResource.clear()
     for (const [key, overrides] of newImage.#byResource) this.#byResource.set(key, overrides)
   }
 
-  /** Only for replay. A null value removes the override. */
+  /** Called only by replay. A null value removes the override. */
   put(resource: { readonly type: number; readonly name: string }, name: string, value: string | null): void {
     const key = keyOf(resource.type, resource.name)
     const overrides = this.#byResource.get(key) ?? new Map<string, string>()
@@ -54,7 +54,7 @@ export class ConfigsImage {
     else this.#byResource.set(key, overrides)
   }
 
-  /** Only for replay. */
+  /** Called only by replay. */
   removeResource(resourceType: number, resourceName: string): void {
     this.#byResource.delete(keyOf(resourceType, resourceName))
   }

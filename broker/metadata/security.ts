@@ -101,7 +101,7 @@ export class SecurityImage {
     }
   }
 
-  /** Replaces the content with the content of another image. Only for snapshots. */
+  /** Replaces the content with the content of another image. Used only to load a snapshot. */
   replaceWith(other: SecurityImage): void {
     replaceAll(this.#acls, other.#acls)
     replaceAll(this.#credentials, other.#credentials)

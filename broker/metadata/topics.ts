@@ -13,7 +13,9 @@ export interface PartitionImage {
   readonly inSyncReplicas: readonly number[]
   readonly removingReplicas: readonly number[]
   readonly addingReplicas: readonly number[]
-  /** Replicas that left the ISR below min.insync.replicas and have all acknowledged records (KIP-966). */
+  /**
+   * Replicas that left the ISR while it was below min.insync.replicas. They have all acknowledged records (KIP-966).
+   */
   readonly eligibleLeaderReplicas: readonly number[]
   /** The last leader, if the ISR is empty and no replica is eligible. */
   readonly lastKnownLeaders: readonly number[]
@@ -46,7 +48,7 @@ export function offlineReplicas(
   })
 }
 
-/** A topic. If a topic is deleted and created again, it gets a new id. */
+/** A topic. If a topic is deleted and re-created, it gets a new id. */
 export interface TopicImage {
   readonly name: string
   readonly topicId: Uuid
@@ -74,20 +76,20 @@ export class TopicsImage {
     return this.#byName.values()
   }
 
-  /** Replaces all topics with the topics of another image. Only for snapshots. */
+  /** Replaces all topics with the topics of another image. Used only to load a snapshot. */
   replaceWith(newTopics: TopicsImage): void {
     this.#byName.clear()
     this.#byId.clear()
     for (const topic of newTopics.all()) this.put(topic)
   }
 
-  /** Only for replay. */
+  /** Called only by replay. */
   put(topic: TopicImage): void {
     this.#byName.set(topic.name, topic)
     this.#byId.set(topic.topicId, topic)
   }
 
-  /** Only for replay. */
+  /** Called only by replay. */
   remove(topic: TopicImage): void {
     this.#byName.delete(topic.name)
     this.#byId.delete(topic.topicId)

@@ -13,7 +13,7 @@ const BUCKET_COUNT = 42 * 16
 const asFloat = new Float32Array(1)
 const asBits = new Int32Array(asFloat.buffer)
 
-/** Old values lose weight as in Kafka, so percentiles describe about the last five minutes. */
+/** Old values decay as in Kafka, so percentiles describe about the last five minutes. */
 const DECAY_PER_MS = 0.015 / SECOND_MS
 const DECAY_INTERVAL_MS = 5 * SECOND_MS
 
@@ -32,7 +32,7 @@ export class Histogram {
   #max = 0
   #decayedAtMs = 0
 
-  /** `value` is at least 0. `nowMs` is monotonic. The value counts `weight` times. */
+  /** Records `value` (at least 0) `weight` times. `nowMs` is a monotonic time. */
   record(value: number, nowMs: number, weight = 1): void {
     if (nowMs - this.#decayedAtMs >= DECAY_INTERVAL_MS) this.#decay(nowMs)
     const bucket = bucketOf(value)

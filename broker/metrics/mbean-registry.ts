@@ -1,7 +1,7 @@
 /**
- * The MBeans of one node. Components own their meters and histograms, and the registry has only names and functions.
- * Nothing is calculated until a client reads it. MBeans of topics and partitions are listed at each read, so they
- * disappear with their topic.
+ * The MBeans of one node. Components own their meters and histograms, and the registry stores only their names and
+ * getters. Nothing is calculated until a client reads it. Topic and partition MBeans are enumerated on each read, so
+ * they disappear with their topic.
  */
 import { assert } from '../base/assert.ts'
 import { type Clock, delay } from '../base/clock.ts'
@@ -31,7 +31,7 @@ interface Family {
 /** Matches all MBeans. */
 export const ALL_MBEANS: NamePattern = { domain: '*', properties: {}, isOpen: true }
 
-/** After this number of MBeans, a read pauses so that the node can serve requests. */
+/** A read yields to the event loop after this many MBeans, so that the node can serve requests. */
 const MBEANS_PER_SLICE = 250
 
 /** Lists and reads MBeans. */
@@ -75,7 +75,7 @@ export class MBeanRegistry {
     })
   }
 
-  /** Calls `visit` with each matching MBean. Rejects with the reason of the signal. */
+  /** Calls `visit` with each matching MBean. Rejects with the signal's reason. */
   async visit(pattern: NamePattern, signal: AbortSignal, visit: (mbean: MBean) => void): Promise<void> {
     for (const family of this.#families) {
       if (!mayMatch(pattern, family.name)) continue

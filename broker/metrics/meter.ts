@@ -2,7 +2,7 @@
 import type { Clock } from '../base/clock.ts'
 import { SECOND_MS } from '../base/units.ts'
 
-/** The moving averages change at this interval. */
+/** The moving averages are updated at this interval. */
 const TICK_S = 5
 const WINDOWS_S = [60, 300, 900] as const
 
@@ -27,7 +27,7 @@ export class Meter {
     this.count += count
   }
 
-  /** Events per second, as a moving average of one minute. */
+  /** Events per second, as a one-minute moving average. */
   get rate(): number {
     this.mark(0)
     return this.#rates[0] ?? 0

@@ -85,11 +85,11 @@ describe('the selection of timed requests', () => {
     return { timedCounts, histogram }
   }
 
-  it('times all requests at a low rate, also after a high rate', () => {
+  it('times all requests at a low rate, even after a high rate', () => {
     expect(load([50, 50, 1_000, 10, 10]).timedCounts).toEqual([50, 50, 1_000, expect.any(Number), 10])
   })
 
-  it('times few requests at a high rate, without a bias from a repeating pattern', () => {
+  it('samples requests at a high rate, without bias when the load is periodic', () => {
     const { timedCounts, histogram } = load(Array.from({ length: 20 }, () => 500))
     expect(Math.max(...timedCounts.slice(1))).toBeLessThan(55)
     expect(histogram.mean / 20.8).toBeCloseTo(1, 1)

@@ -17,7 +17,7 @@ export interface NamePattern extends ObjectName {
 
 const MAX_NAME_CHARS = 2_000
 
-/** Returns null for an invalid name. Removes the quotes of values. */
+/** Returns null for an invalid name. Unquotes values. */
 export function parseObjectName(text: string): NamePattern | null {
   const colon = text.indexOf(':')
   if (colon < 0 || text.length > MAX_NAME_CHARS) return null
@@ -35,7 +35,7 @@ export function parseObjectName(text: string): NamePattern | null {
   return { domain: text.slice(0, colon), properties: Object.fromEntries(entries), isOpen }
 }
 
-/** Removes the escapes from a quoted value of JMX or Prometheus. */
+/** Unescapes a quoted JMX or Prometheus value. */
 export function unescapeQuoted(text: string): string {
   return text.replace(/\\(.)/g, (_, char: string) => (char === 'n' ? '\n' : char))
 }

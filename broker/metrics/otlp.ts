@@ -1,4 +1,7 @@
-/** Converts the metrics of a node to the JSON encoding of OTLP/HTTP. The names are those of Prometheus. */
+/**
+ * Converts the metrics of a node to the JSON encoding of OTLP/HTTP. It uses the same metric names as the Prometheus
+ * endpoint.
+ */
 import type { MBeanRegistry } from './mbean-registry.ts'
 import type { Properties } from './object-name.ts'
 import { collectSamples, isCounter } from './prometheus.ts'

@@ -14,7 +14,7 @@ export interface PrometheusSample extends PrometheusSeries {
   readonly value: number
 }
 
-/** Returns null if jmx_exporter omits the attribute. A part of composite data is written as `HeapMemoryUsage.used`. */
+/** Returns null if jmx_exporter omits the attribute. A field of composite data is written as `HeapMemoryUsage.used`. */
 export function prometheusSeriesOf(
   { domain, properties }: ObjectName,
   attribute: string,
@@ -52,7 +52,7 @@ function safeName(text: string): string {
   return text.replace(/[\W_]+/g, '_')
 }
 
-/** Returns the attributes with composite data as `Attribute.part`. */
+/** Flattens composite data into attributes named `Attribute.field`. */
 export function flatAttributes(attributes: object): [string, unknown][] {
   return Object.entries(attributes).flatMap(([name, value]: [string, unknown]): [string, unknown][] =>
     typeof value === 'object' && value !== null && !Array.isArray(value)
@@ -86,7 +86,7 @@ export function isCounter(name: string): boolean {
   return name.endsWith('_total')
 }
 
-/** Yields the text format 0.0.4. */
+/** Yields the Prometheus text format 0.0.4. */
 export async function* prometheusText(registry: MBeanRegistry, signal: AbortSignal): AsyncGenerator<string> {
   const byName = await collectSamples(registry, signal, ({ name, labels, value }) => {
     const pairs = Object.entries(labels).map(

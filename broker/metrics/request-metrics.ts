@@ -1,6 +1,7 @@
 /**
- * The rate, errors and times of requests by API, as in Kafka's `RequestMetrics`. Counts are exact. Kafka times every
- * request and keeps a sample of the times. Loupe selects the sample first, because reading the clock is the main cost.
+ * The rate, errors and latency of requests by API, as in Kafka's `RequestMetrics`. Counts are exact. Kafka times every
+ * request and keeps a sample of the times. Loupe times only the sampled requests, because reading the clock is the main
+ * cost.
  */
 import type { Clock } from '../base/clock.ts'
 import { Histogram } from './histogram.ts'
@@ -10,7 +11,7 @@ import { Meter } from './meter.ts'
 /** Approximate maximum number of timed requests per second for each API. */
 const TIMED_PER_SECOND = 50
 
-/** Steps of the golden ratio select requests evenly, even if the load has a repeating pattern. */
+/** Stepping through this range by the golden ratio samples requests evenly, even if the load is periodic. */
 const SELECTION_RANGE = 1 << 24
 const SELECTION_STEP = 10_368_889
 
@@ -20,13 +21,13 @@ export interface RequestTimes {
   readonly weight: number
   readonly sizeBytes: number
   readonly temporaryBytes: number
-  /** The last byte of the request has arrived. */
+  /** When the last byte of the request arrived. */
   readonly receivedMs: number
   readonly startedMs: number
-  /** The handler has returned. The request may still wait, for example for replicas. */
+  /** When the handler returned. The request may still wait, for example for replicas. */
   readonly handledMs: number
   readonly completedMs: number
-  /** All earlier responses of the connection are written. */
+  /** When all earlier responses on the connection had been written. */
   readonly sendingMs: number
 }
 
@@ -41,7 +42,7 @@ const HISTOGRAMS = [
   'ResponseSendTimeMs',
 ] as const
 
-/** The metrics of one API. A typical request changes only integers in this object. `updateMeters` moves them to the meters. */
+/** The metrics of one API. A typical request only increments counters. `updateMeters` adds them to the meters. */
 export class ApiMetrics {
   /** Number of requests that wait for replicas, records or other members. */
   waitingCount = 0
@@ -71,7 +72,7 @@ export class ApiMetrics {
     }
   }
 
-  /** Returns the weight of the next request, or 0 if it is not timed. */
+  /** Returns how many requests the next sample represents, or 0 if the next request is not sampled. */
   nextWeight(): number {
     this.#selection = (this.#selection + SELECTION_STEP) & (SELECTION_RANGE - 1)
     return this.#selection < this.#selectionLimit ? SELECTION_RANGE / this.#selectionLimit : 0
@@ -110,7 +111,7 @@ export class ApiMetrics {
     histograms.ResponseSendTimeMs.record(nowMs - times.sendingMs, nowMs, weight)
   }
 
-  /** Updates the rates and the share of timed requests. Call it every second. */
+  /** Updates the rates and the sampling ratio. Call it every second. */
   tick(nowMs: number): void {
     const timedShare = Math.min(1, TIMED_PER_SECOND / (this.completedCount - this.#countAtTick))
     this.#selectionLimit = (SELECTION_RANGE * timedShare) | 0

@@ -36,7 +36,7 @@ class TopicMeter {
     this.total = new Meter(clock)
   }
 
-  /** `topic` is an existing topic, so that clients cannot create meters. Null counts only in the total. */
+  /** `topic` must exist, so that clients cannot create arbitrary meters. With null, only the total is updated. */
   mark(topic: string | null, count = 1): void {
     this.total.count += count
     if (topic === null) return
@@ -52,7 +52,7 @@ class TopicMeter {
 /** All traffic meters of a broker. */
 export class TopicMetrics {
   readonly meters: Readonly<Record<TopicMeterName, TopicMeter>>
-  /** Consecutive appends to one topic are added up here, and are moved to the six meters together. */
+  /** Consecutive appends to one topic are accumulated here, then added to the six meters in one step. */
   #appendedTopic = ''
   #batchCount = 0
   #recordCount = 0

@@ -1,6 +1,6 @@
 /**
- * Creates the token with which a client authenticates to Amazon MSK: a URL with a signature of version 4. The format is
- * that of Amazon's `aws-msk-iam-sasl-signer`.
+ * Creates the token with which a client authenticates to Amazon MSK: a URL signed with AWS Signature Version 4. The
+ * format matches Amazon's `aws-msk-iam-sasl-signer`.
  */
 import { createHash, createHmac } from 'node:crypto'
 

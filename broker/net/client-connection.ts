@@ -26,13 +26,13 @@ export const MAX_RESPONSE_BYTES = 128 * MIB
 export const MAX_PENDING_REQUESTS = 256
 
 /**
- * After the time limit of a request, an incomplete response must receive data within `TRANSFER_CHECK_MS`, and be
- * complete after `MAX_TRANSFER_MS`.
+ * A request can outlive its timeout while its response is still arriving. Data must then arrive every
+ * `TRANSFER_CHECK_MS`, and the response must be complete within `MAX_TRANSFER_MS`.
  */
 const TRANSFER_CHECK_MS = 2_000
 const MAX_TRANSFER_MS = 120_000
 
-/** A connection is replaced after this share of the lifetime of its credentials. Kafka's clients use 85 to 95 %. */
+/** A connection is replaced after this fraction of its SASL session lifetime. Kafka's clients use 85 to 95 %. */
 const USED_LIFETIME = 0.85
 
 interface PendingRequest {
@@ -76,7 +76,7 @@ export class ClientConnection {
       readonly clientId: string
       readonly connectTimeoutMs: number
       readonly signal?: AbortSignal
-      /** Reusable memory for large responses. The description of this file states how long the memory is valid. */
+      /** Reusable memory for large responses. The file header explains how long the memory is valid. */
       readonly buffers?: BufferPool
     },
   ): Promise<ClientConnection> {

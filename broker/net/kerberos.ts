@@ -1,12 +1,12 @@
 /**
- * The client side of SASL/GSSAPI (RFC 4752) with the Kerberos ticket of the user. It needs the native package
- * `kerberos`. Loupe does not depend on this package, because its installation needs a download or a compiler.
+ * The client side of SASL/GSSAPI (RFC 4752) with the user's Kerberos ticket. It needs the native package `kerberos`.
+ * Loupe does not depend on this package, because its installation needs a download or a compiler.
  */
 import { createRequire } from 'node:module'
 import { describeError } from '../base/logger.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 
-/** The used part of the package. Tokens are in base64. */
+/** The part of the package's API that Loupe uses. Tokens are in base64. */
 interface KerberosPackage {
   readonly GSS_MECH_OID_KRB5: number
   initializeClient(

@@ -41,7 +41,7 @@ export interface ListenerOptions {
   readonly maxIdleMs: number
   /** Returns the current limits from the configuration. */
   readonly limits: () => ConnectionLimits
-  /** Connections of other listeners that count for max.connections. Default: none. */
+  /** Connections of other listeners that count towards max.connections. Default: none. */
   readonly otherConnectionCount?: () => number
   /** Counts a new connection. Returns false if the address has too many new connections. Default: no limit. */
   readonly mayConnect?: (address: string) => boolean
@@ -87,7 +87,7 @@ export class Listener {
     return this.#connections.size
   }
 
-  /** The sum of the queues of all connections. */
+  /** The total queue sizes across all connections. */
   get queueSizes(): ServerConnection['queueSizes'] {
     const total = { requests: 0, responses: 0 }
     for (const { queueSizes } of this.#connections.values()) {

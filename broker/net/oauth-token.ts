@@ -9,10 +9,10 @@ import { KafkaError } from '../wire/kafka-error.ts'
 
 const REQUEST_TIMEOUT_MS = 10 * SECOND_MS
 
-/** A token is used for this share of its lifetime. */
+/** A token is used for this fraction of its lifetime. */
 const USED_SHARE = 0.8
 
-/** From this HTTP status on, the server has failed, and a later request can succeed. */
+/** Statuses from this value up are server errors, which are retriable. */
 const FIRST_SERVER_ERROR = 500
 
 /** Maximum number of cached tokens. The oldest token is removed first. */

@@ -115,7 +115,7 @@ describe('OAUTHBEARER', () => {
     expect(requests).toHaveLength(2)
   })
 
-  it('reports a server that fails as a temporary error', async () => {
+  it('reports a server failure as a retriable error', async () => {
     reply = { status: 503, body: '' }
     await expect(startExchange(login('s:4'), CONTEXT).next()).rejects.toBeInstanceOf(NetworkError)
   })
@@ -135,16 +135,13 @@ describe('OAUTHBEARER', () => {
 it.each([
   ['', 'fff4875099b6f2278c6c137e64bee99b4831235996cc8c9b5e0dd9e6415e5f6e'],
   ['session/token+==', 'c56fdb076aee8feadd8f49b6a16a1f5dc0fdaadc64bc9e6acd1e464ed352eea8'],
-])(
-  'signs a token for Amazon MSK like the library of Amazon (session token "%s")',
-  (sessionToken, signature) => {
-    const credentials = {
-      region: 'eu-central-1',
-      accessKeyId: 'AKIAEXAMPLE',
-      secretAccessKey: 'secret/key+example',
-    }
-    const token = signAwsToken({ ...credentials, sessionToken }, CONTEXT)
-    const url = new URL(Buffer.from(token, 'base64url').toString())
-    expect(url.searchParams.get('X-Amz-Signature')).toBe(signature)
-  },
-)
+])('signs a token for Amazon MSK like the AWS library (session token "%s")', (sessionToken, signature) => {
+  const credentials = {
+    region: 'eu-central-1',
+    accessKeyId: 'AKIAEXAMPLE',
+    secretAccessKey: 'secret/key+example',
+  }
+  const token = signAwsToken({ ...credentials, sessionToken }, CONTEXT)
+  const url = new URL(Buffer.from(token, 'base64url').toString())
+  expect(url.searchParams.get('X-Amz-Signature')).toBe(signature)
+})

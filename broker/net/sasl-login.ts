@@ -17,7 +17,7 @@ const MAX_SCRAM_ITERATIONS = 1_000_000
 
 const NONCE_BYTES = 24
 
-/** How a client authenticates. Another thread can receive this object. */
+/** How a client authenticates. Plain data, so it can be sent to a worker thread. */
 export type SaslLogin =
   | { readonly mechanism: 'PLAIN'; readonly username: string; readonly password: string }
   | {
@@ -37,8 +37,8 @@ export type SaslLogin =
   | { readonly mechanism: 'AWS_MSK_IAM'; readonly credentials: AwsCredentials }
 
 /**
- * One authentication. It yields the messages of the client and receives the responses of the broker. It ends when the
- * client accepts the broker.
+ * One SASL exchange. It yields client messages and receives the broker's responses. It returns once the client has
+ * accepted the final response.
  */
 export type SaslExchange = AsyncGenerator<Buffer, void, Buffer>
 
@@ -78,7 +78,7 @@ async function* oauthBearer(
   const error = yield Buffer.from(
     ['n,,', `auth=Bearer ${await tokenOf()}`, ...extensions, '\x01'].join('\x01'),
   )
-  // The broker describes a rejected token in JSON. It ends the authentication after this answer.
+  // The broker describes a rejected token in JSON. It fails the authentication after this acknowledgement.
   if (error.length > 0) yield Buffer.from('\x01')
 }
 

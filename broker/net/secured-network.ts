@@ -1,6 +1,6 @@
 /**
- * A network whose connections authenticate, use TLS, a proxy, or other addresses than the advertised ones. Kafka clients
- * and the nodes of a secured cluster use it, so that no other code needs to know the credentials.
+ * Wraps a network to add SASL, TLS, a proxy and overrides for advertised addresses. Kafka clients and the nodes of a
+ * secured cluster use it, so that no other code needs to know the credentials.
  */
 import type { Clock } from '../base/clock.ts'
 import {
@@ -20,7 +20,7 @@ import type { TokenRoute } from './oauth-token.ts'
 import { parseAddress } from './parse-address.ts'
 import { mechanismName, type SaslLogin, startExchange } from './sasl-login.ts'
 
-/** How a client connects to the brokers of a cluster. Another thread can receive this object. */
+/** How a client connects to the brokers of a cluster. Plain data, so it can be sent to a worker thread. */
 export interface ClientAccess {
   /** Null for connections without SASL. */
   readonly sasl: SaslLogin | null
@@ -85,7 +85,7 @@ function rejection({ errorName, message }: KafkaError, sasl: SaslLogin): string 
 }
 
 /**
- * Returns the time at which the broker closes the connection, in milliseconds since 1970 (KIP-368). Null if it does not.
+ * Returns the time at which the SASL session expires, in milliseconds since 1970 (KIP-368). Null if it never expires.
  * Rejects with KafkaError.
  */
 async function authenticate(
@@ -135,7 +135,7 @@ function unusedListen(): never {
   throw new NetworkError('OTHER', 'This network only returns an existing connection')
 }
 
-/** A connection with an exchangeable handler: first for the authentication, then for the owner of the connection. */
+/** A connection whose handler can be replaced. The SASL exchange uses it first, then passes it to the caller. */
 class HandedOverConnection implements NetworkConnection {
   expiresAtMs: number | null = null
   readonly #connection: NetworkConnection

@@ -223,7 +223,7 @@ describe('ServerConnection', () => {
   })
 })
 
-it('continues after throttling, also if the timer fires early', () => {
+it('continues after throttling, even if the timer fires early', () => {
   const { connection, clock, request, started } = openConnection()
   const after = clock.after.bind(clock)
   clock.after = (delayMs, task) => after(delayMs - 1, task)

@@ -162,7 +162,7 @@ export class ServerConnection {
     }
   }
 
-  /** The distinguished name in the certificate of the client, or null. */
+  /** The distinguished name in the client certificate, or null. */
   get peerName(): string | null {
     return this.#connection.peerName
   }

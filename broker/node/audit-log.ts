@@ -1,6 +1,7 @@
 /**
- * Writes the decisions of the authorizer to a topic, as JSON. Equal decisions within a second become one record with
- * their count. Requests never wait for the audit log. The broker's log reports decisions that could not be written.
+ * Writes the decisions of the authorizer to a topic, as JSON. Identical decisions within a second become one record
+ * with their count. Requests never wait for the audit log. The broker's log reports decisions that could not be
+ * written.
  */
 import { describeError, type Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
@@ -11,7 +12,7 @@ import type { Audit, AuditEvent } from '../security/access-control.ts'
 const TOPIC = '_audit_log'
 const WRITE_DELAY_MS = SECOND_MS
 
-/** Maximum size of the decisions that wait. Clients select the names in them. */
+/** Maximum total size of the buffered decisions. Clients control the length of the resource names. */
 const MAX_PENDING_CHARACTERS = 4_000_000
 
 interface Entry {
@@ -33,7 +34,7 @@ export class AuditLog {
   #pendingCharacters = 0
   #droppedCount = 0
   #client: KafkaClient | null = null
-  /** Not null while a write is scheduled or runs. */
+  /** Set while a write is scheduled or in progress. */
   #cancelWrite: (() => void) | null = null
   #isStopped = false
 

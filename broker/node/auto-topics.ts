@@ -1,7 +1,6 @@
 /**
- * Creates topics automatically: missing topics in Metadata requests, and internal topics when they are first
- * needed. Errors of the controller are only logged, because the client has already received
- * UNKNOWN_TOPIC_OR_PARTITION and retries.
+ * Creates topics automatically: missing topics in Metadata requests, and internal topics when they are first needed.
+ * Controller errors are only logged, because the client has already received UNKNOWN_TOPIC_OR_PARTITION and retries.
  */
 import { describeError, type Logger } from '../base/logger.ts'
 import type { BrokerConfigs } from '../config/broker-settings.ts'

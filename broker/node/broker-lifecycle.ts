@@ -20,7 +20,7 @@ const STARTUP_HEARTBEAT_INTERVAL_MS = 5
 /** Milliseconds before a failed registration is retried. */
 const REGISTRATION_RETRY_MS = 100
 
-/** Time limit of a heartbeat. If a controller does not respond in this time, another controller may be active. */
+/** Timeout for a heartbeat. If a controller does not respond in this time, another controller may be active. */
 const HEARTBEAT_TIMEOUT_MS = 2 * SECOND_MS
 
 /** initial.broker.registration.timeout.ms */
@@ -185,7 +185,7 @@ export class BrokerLifecycle {
     }
   }
 
-  /** Stops without notifying the controller. The controller fences the broker when its heartbeats are missing. */
+  /** Stops without notifying the controller. The controller fences the broker when its session expires. */
   stopWithoutController(reason: string): void {
     this.#stopped.abort()
     this.#logger.info('stopping without a controlled shutdown', { reason })

@@ -11,7 +11,7 @@ import type { NodeMBeans } from './node-mbeans.ts'
 /** Values of Kafka's `BrokerState`. */
 export const BROKER_STATE = { starting: 1, running: 3, pendingControlledShutdown: 6 } as const
 
-/** A transaction is late if it is open for this time longer than transaction.max.timeout.ms (KIP-664). */
+/** A transaction is late if it is open this much longer than transaction.max.timeout.ms (KIP-664). */
 const LATE_TRANSACTION_MS = 300 * SECOND_MS
 
 /** The APIs whose requests wait in a purgatory. */

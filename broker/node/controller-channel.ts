@@ -14,7 +14,7 @@ import { errorCode, KafkaError } from '../wire/kafka-error.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
 import type { QuorumLeader } from './quorum-leader.ts'
 
-/** Default time limit of a request. */
+/** Default timeout for a request. */
 const REQUEST_TIMEOUT_MS = 30 * SECOND_MS
 
 /** Time limit for finding the active controller. */
@@ -29,7 +29,7 @@ const NOT_ACTIVE_CODES: ReadonlySet<number> = new Set([
   errorCode('NOT_LEADER_OR_FOLLOWER'),
 ])
 
-/** Errors of the connection. The controller has not responded. */
+/** Connection errors. The controller has not responded. */
 const CONNECTION_ERRORS: ReadonlySet<ErrorName> = new Set(['REQUEST_TIMED_OUT', 'NETWORK_EXCEPTION'])
 
 /** Sends requests over TCP. */

@@ -58,7 +58,7 @@ describe('CuttableNetwork', () => {
     expect(received).toEqual(['re one'])
   })
 
-  it('closes only the connections that have lost data, at the end of the network partition', async () => {
+  it('closes only the connections that lost data when the network partition heals', async () => {
     const { network, open, serverEvents } = await openNetwork()
     const [quiet, busy] = [await open(), await open()]
     network.cut(new Set([PORT]))

@@ -120,7 +120,7 @@ class CuttableConnection implements NetworkConnection {
     this.#handler = handler
     this.#connection.handle({
       onData: (chunk) => {
-        // Data that was already on its way when the network partition began is lost.
+        // Data that was in flight when the network partition began is lost.
         if (this.#isCut) this.#hasLostData = true
         else handler.onData(chunk)
       },

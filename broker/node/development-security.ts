@@ -12,12 +12,12 @@ import type { ClusterSecurity, ListenerSettings, SecurityProtocol } from '../clu
 import { type Certificate, createAuthority, createCertificate, toKeyStore } from '../security/certificates.ts'
 import { toTrustStore } from '../security/trust-store.ts'
 
-/** A certificate is replaced this time before it expires. */
+/** A certificate is replaced this long before it expires. */
 const RENEWAL_MS = 30 * DAY_MS
 
 const PASSWORD_BYTES = 18
 
-/** The user that may do everything. */
+/** The super user. */
 const ADMIN = 'admin'
 
 const INTERNAL_USER = 'loupe-internal'
@@ -92,7 +92,7 @@ class SecretFiles {
     return file
   }
 
-  /** Returns the passwords of the first start. */
+  /** Returns the passwords that were generated at the first start. */
   passwords(): { readonly admin: string; readonly internal: string; readonly tokens: string } {
     const newPassword = () => randomBytes(PASSWORD_BYTES).toString('base64url')
     const [admin = newPassword(), internal = newPassword(), tokens = newPassword()] =

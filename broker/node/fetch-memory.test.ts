@@ -158,7 +158,7 @@ function recordsOf(frame: Buffer): Buffer {
   return response.responses[0]?.partitions[0]?.records ?? Buffer.alloc(0)
 }
 
-/** Returns a copy of the log from a batch on. */
+/** Returns a copy of the log starting at the given batch. */
 function expectedOf({ log }: Partition, { fetchOffset, maxBytes }: FetchInput): Buffer {
   return Buffer.from(
     log.read({ fetchOffset, maxBytes, upperBoundOffset: log.logEndOffset, minOneMessage: true }).records,

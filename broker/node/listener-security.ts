@@ -22,7 +22,9 @@ interface SecurityContext {
   readonly settings: BrokerSecuritySettings
 }
 
-/** Returns the authorizer of a broker, or null if `authorizer.class.name` is empty. The internal user may do everything. */
+/**
+ * Returns the authorizer of a broker, or null if `authorizer.class.name` is empty. The internal user is a super user.
+ */
 export function createAccessControl(
   { settings, logger }: Pick<SecurityContext, 'settings' | 'logger'>,
   security: NodeSecurity | null,

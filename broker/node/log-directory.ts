@@ -1,6 +1,6 @@
 /**
- * Assigns log directories to a node. The file `meta.properties` in the directory contains the ids of the node
- * and the cluster. It is written once.
+ * Claims log directories for a node. The file `meta.properties` in the directory contains the ids of the node and the
+ * cluster. It is written once.
  */
 
 import { DiskError } from '../base/disk.ts'

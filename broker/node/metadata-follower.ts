@@ -24,7 +24,7 @@ import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
 /** Maximum time that the controller waits for new records before it responds to a fetch. */
 const MAX_WAIT_MS = 2 * SECOND_MS
 
-/** Time limit of a fetch. After a timeout, the broker sends the fetch to another controller. */
+/** Timeout for a fetch. After a timeout, the broker sends the fetch to another controller. */
 const FETCH_TIMEOUT_MS = MAX_WAIT_MS + 2 * SECOND_MS
 
 const MAX_FETCH_BYTES = 4 * MIB
@@ -41,7 +41,7 @@ const NOT_LEADER: ReadonlySet<string> = new Set(['NOT_LEADER_OR_FOLLOWER', 'FENC
  */
 export const NO_REPLICA = -1
 
-/** Receives the id of the leader from controllers that are not active. */
+/** Receives the leader id from controllers that are not active. */
 export interface LeaderListener {
   /**
    * Called when a controller is not active. `leaderId` is the id of the active controller, or -1 if it is

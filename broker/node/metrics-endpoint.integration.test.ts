@@ -48,7 +48,7 @@ const read = async (path: string): Promise<unknown> =>
 const topicCount = (name: string) =>
   read(`kafka.server:type=BrokerTopicMetrics,name=${name}PerSec,topic=orders/Count`)
 
-it('counts records, bytes, requests and errors exactly, and forgets a deleted topic', async () => {
+it('counts records, bytes, requests and errors exactly, and removes the metrics of a deleted topic', async () => {
   await client.admin.createTopics([
     {
       name: 'orders',
@@ -100,7 +100,7 @@ it('pushes with OTLP', async () => {
     )
 })
 
-it('rejects web pages, invalid JSON and too many requests', async () => {
+it('rejects requests from web pages, invalid JSON and too many requests', async () => {
   expect((await fetch(`${url()}/metrics`, { headers: { origin: 'https://example.com' } })).status).toBe(403)
   for (const body of ['{', JSON.stringify(Array.from({ length: 501 }))])
     expect((await fetch(`${url()}/jolokia`, { method: 'POST', body })).status).toBe(400)

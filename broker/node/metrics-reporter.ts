@@ -7,10 +7,10 @@ import type { RunningNode } from './node-options.ts'
 
 const INTERVAL_MS = SECOND_MS
 
-/** Interval of the record counts. They show short interruptions, for example when a broker fails. */
+/** How often the record count is sampled. The samples reveal short interruptions, such as a broker failure. */
 const COUNT_INTERVAL_MS = 300
 
-/** Number of record counts in a report. They cover more than two reports, so that a late report loses none. */
+/** Number of samples per report. They span more than two report intervals, so a late report loses none. */
 const MAX_COUNTS = 8
 
 /** Calls `report` once per second; returns a function that stops it. */

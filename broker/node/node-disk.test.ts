@@ -79,7 +79,7 @@ describe('createNodeDisk', () => {
     expect(totalBytes).toBeGreaterThanOrEqual(usableBytes)
   })
 
-  it('supports a data directory with spaces and umlauts in its path, also after a restart', async () => {
+  it('supports a data directory with spaces and umlauts in its path, even after a restart', async () => {
     const open = () =>
       LogManager.open({
         directory: disk.join(root, 'data dir ü'),

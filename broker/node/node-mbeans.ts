@@ -56,7 +56,7 @@ export class NodeMBeans {
     registerMemory(registry)
   }
 
-  /** The part of the last 30 seconds in which the event loop had no work, from 0 to 1. */
+  /** The fraction of the last 30 seconds in which the event loop had no work, from 0 to 1. */
   get idleRatio(): number {
     const first = this.#recentIdle[0]
     const last = this.#recentIdle.at(-1)

@@ -122,7 +122,7 @@ describe('TCP connection: reused read memory', () => {
     await listener.close()
   })
 
-  it('receives every frame, also after pauses, and the end of the connection', async () => {
+  it('receives every frame, even after pauses, and the end of the connection', async () => {
     const accepted = deferred<NetworkConnection>()
     const listener = await tcpNetwork.listen({ host: '127.0.0.1', port: 0, onConnection: accepted.resolve })
     const client = await tcpNetwork.connect({

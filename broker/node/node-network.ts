@@ -1,6 +1,6 @@
 /**
- * The TCP network of Node. Tests use a network in memory instead. Only this file and `port-listener.ts`
- * import `node:net`. `tls-sockets.ts` adds TLS, and `proxy-tunnel.ts` connects through a proxy.
+ * Implements `Network` with Node's TCP sockets. Tests use an in-memory network instead. Only this file and
+ * `port-listener.ts` import `node:net`. `tls-sockets.ts` adds TLS, and `proxy-tunnel.ts` connects through a proxy.
  */
 import net from 'node:net'
 import { type Duplex } from 'node:stream'

@@ -15,7 +15,7 @@ export interface ControllerAddress {
 
 /** The options of brokers and controllers. */
 export interface NodeOptions {
-  /** The node registers its MBeans here. Default: it has none. */
+  /** The node registers its MBeans here. If omitted, the node exposes no MBeans. */
   readonly mbeans?: NodeMBeans
   readonly nodeId: number
   readonly clusterId: string
@@ -34,7 +34,7 @@ export interface NodeOptions {
   readonly security: NodeSecurity | null
   /** Static configs by name. */
   readonly configs: ReadonlyMap<string, string>
-  /** Called after an error that is a bug. The node cannot continue. */
+  /** Called after an unexpected error (a bug). The node cannot continue. */
   readonly onFatal: (error: unknown) => void
   /** Called when all log directories of a broker have failed. The node cannot continue. */
   readonly onStorageLost: (error: KafkaError) => void

@@ -1,10 +1,10 @@
 /**
  * Listens on a port. Node accepts one connection per listening socket in each turn of the event loop, so new
- * connections would wait long under load. If the system can share a port between sockets (SO_REUSEPORT),
- * several sockets listen.
+ * connections would wait long under load. If the system can share a port between sockets (SO_REUSEPORT), several
+ * sockets listen.
  *
- * Another program could then share the port by mistake. To prevent this, the process first opens a local socket
- * whose name contains the port, and checks that no other process uses the port.
+ * Another program could then share the port by mistake. To prevent this, the process takes a lock (an abstract Unix
+ * socket named after the port), then checks that the port is free.
  */
 import net from 'node:net'
 import { assert } from '../base/assert.ts'
@@ -104,8 +104,8 @@ async function openFreePort(request: PortRequest): Promise<ClaimedSocket | null>
 }
 
 /**
- * Opens a local socket with a name that only one process can use at a time. The operating system releases the
- * name when the process ends. Rejects with EADDRINUSE.
+ * Locks the port by opening an abstract Unix socket named after it. The operating system releases the lock when the
+ * process ends. Rejects with EADDRINUSE.
  */
 function claimPort({ host, port }: PortRequest): Promise<net.Server> {
   return listening(net.createServer(), { path: `\0loupe-port-${host}:${port}` })

@@ -4,7 +4,7 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import type { ProxyServer } from '../base/network.ts'
 import { tcpNetwork } from './node-network.ts'
 
-/** A server that sends back what it receives. */
+/** An echo server. */
 const echo = net.createServer((socket) => void socket.pipe(socket))
 
 /** A SOCKS5 server with the user `anna` (RFC 1928, RFC 1929). It answers each step of the protocol. */

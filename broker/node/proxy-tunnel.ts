@@ -1,4 +1,4 @@
-/** Opens connections through a SOCKS5 proxy, an SSH server, or an HTTP proxy with the method CONNECT. */
+/** Opens connections through a SOCKS5 proxy, an SSH server, or an HTTP proxy (CONNECT). */
 
 import type net from 'node:net'
 import { type Duplex } from 'node:stream'
@@ -13,7 +13,7 @@ interface Target {
   readonly signal?: AbortSignal
 }
 
-/** Returns a socket that is connected to the target. Rejects with NetworkError PROXY, or with the reason of the signal. */
+/** Returns a socket that is connected to the target. Rejects with NetworkError PROXY, or with the signal's reason. */
 export async function openTunnel(proxy: ProxyServer, target: Target): Promise<Duplex> {
   try {
     const socket = await { socks5: throughSocks, http: throughHttp, ssh: throughSsh }[proxy.type](

@@ -1,6 +1,7 @@
 /**
- * The schemas in the topic `_schemas`, for the check of records. The broker reads this topic like any client, so it sends no
- * request to the schema registry. It reads the topic when it gets a record with an unknown schema, and otherwise does nothing.
+ * The schemas in the `_schemas` topic, for broker-side schema validation. The broker reads this topic like any client,
+ * so it sends no request to the schema registry. It reads the topic when it gets a record with an unknown schema, and
+ * otherwise does nothing.
  */
 import type { Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
@@ -27,7 +28,7 @@ export class RegisteredSchemas implements SchemaLookup {
   readonly #options: RegisteredSchemasOptions
   #client: KafkaClient | null = null
   #consumer: Consumer | null = null
-  /** The ids of the versions of each subject. */
+  /** The schema id of each version, by subject. */
   readonly #subjects = new Map<string, Map<number, number>>()
   readonly #recordNames = new Map<number, string>()
   readonly #idsByGuid = new Map<string, number>()

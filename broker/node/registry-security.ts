@@ -19,7 +19,7 @@ import { peerNameOf, secureContextOptions } from './tls-sockets.ts'
 
 const LOGIN_TIMEOUT_MS = 5 * SECOND_MS
 
-/** The security of a cluster, as the thread of the registry receives it. */
+/** The cluster's security settings, in the form that is sent to the registry thread. */
 export interface RegistrySecuritySettings {
   readonly hasTls: boolean
   readonly admin: ClientSettings
@@ -29,7 +29,7 @@ export interface RegistrySecuritySettings {
   readonly configs: Readonly<Record<string, string>>
 }
 
-/** Reads the certificates and the keys of tokens. @throws KafkaError INVALID_CONFIG. */
+/** Reads the certificates and the keys that verify OAuth tokens. @throws KafkaError INVALID_CONFIG. */
 export function registrySecurity({
   hasTls,
   admin,
@@ -62,7 +62,7 @@ export function registrySecurity({
       if (username === admin.username && isSameSecret(password, admin.password)) return true
       if (saslListener === null) return false
       const { trusted = admin.authority } = readTlsIdentity(settings)
-      // The brokers run on this machine, but a certificate of the user can have any name.
+      // The brokers run on this machine, but a user-supplied certificate can be for any host name.
       const trust = saslListener.protocol === 'SASL_SSL' ? { trusted, checksHostName: false } : null
       for (const mechanism of ['SCRAM-SHA-512', 'SCRAM-SHA-256'] as const) {
         const access = { sasl: { mechanism, username, password }, tls: trust }

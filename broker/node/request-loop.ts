@@ -52,7 +52,7 @@ export interface RequestLoopOptions<Services> {
   readonly logger: Logger
   /** Resolves when the node is ready. Requests that arrive earlier wait. */
   readonly ready: Promise<void>
-  /** Called with errors that are bugs, which are all errors except KafkaError. */
+  /** Called for every error except KafkaError. Such errors are bugs. */
   readonly onFatal: (error: unknown) => void
   /** Memory for large responses. Default: a separate pool. */
   readonly buffers?: BufferPool
@@ -68,7 +68,6 @@ export interface AuthenticationCounts {
   expired: number
 }
 
-/** A request in progress. */
 interface RequestInProgress<Services> {
   readonly header: RequestHeader
   readonly context: RequestContext<Services>
@@ -212,7 +211,10 @@ export class RequestLoop<Services> implements FrameProcessor {
     }
   }
 
-  /** Returns the throttle time for the response and stops reading from the client (KIP-219). Null within the quotas. */
+  /**
+   * Returns the throttle time for the response and stops reading from the client (KIP-219). Returns null if no quota is
+   * exceeded.
+   */
   #throttle(
     measurement: Measurement,
     chunks: readonly Uint8Array[] | null,

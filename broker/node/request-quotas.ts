@@ -25,13 +25,13 @@ export interface MeasuredRequest {
 
 /** Measures one request. */
 export interface Measurement {
-  /** Call this when the handler has returned. Waiting for other brokers does not count. */
+  /** Call this when the handler has returned. Waiting for other brokers does not count towards the request quota. */
   handled(): void
   /** Returns the milliseconds for which the client must be throttled, or 0. */
   end(responseBytes: number): number
 }
 
-/** First versions whose clients know THROTTLING_QUOTA_EXCEEDED (KIP-599). */
+/** The first API versions that support THROTTLING_QUOTA_EXCEEDED (KIP-599). */
 const STRICT_VERSIONS: ReadonlyMap<number, number> = new Map([
   [createTopics.key, 6],
   [deleteTopics.key, 5],
@@ -46,7 +46,7 @@ const FIRST_VERSION_FROM_BROKERS = 4
 /** 1 % of a second in milliseconds, the unit of request_percentage. */
 const PERCENT_MS = 10
 
-/** The quotas of a broker for its request loops. */
+/** Applies a broker's quotas to its requests. */
 export class RequestQuotas {
   readonly #quotas: ClientQuotas
   readonly #clock: Pick<Clock, 'monotonicMs'>
@@ -63,7 +63,7 @@ export class RequestQuotas {
     return this.#quotas.isActive
   }
 
-  /** Starts to measure a request. Null for requests of other brokers. @throws KafkaError THROTTLING_QUOTA_EXCEEDED. */
+  /** Starts to measure a request. Null for inter-broker requests. @throws KafkaError THROTTLING_QUOTA_EXCEEDED. */
   begin(measured: MeasuredRequest): Measurement | null {
     if (isFromBroker(measured)) return null
     const { key, version, session, clientId } = measured
@@ -105,7 +105,7 @@ function isFromBroker({ key, version, request }: MeasuredRequest): boolean {
   return (replicaId ?? -1) >= 0 || (replicaState?.replicaId ?? -1) >= 0
 }
 
-/** Returns how many partitions a request creates or deletes. The request has the type of its API key. */
+/** Returns how many partitions a request creates or deletes. The API key determines the request type. */
 function partitionCountOf({ key, request }: MeasuredRequest, { topics }: ClusterImage): number {
   const sum = (counts: readonly number[]) => counts.reduce((total, count) => total + Math.max(0, count), 0)
   const currentCount = (name: string | null, topicId?: string) =>

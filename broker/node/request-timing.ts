@@ -48,7 +48,7 @@ export class RequestTiming {
     this.#fetchKind = this.#metrics.of(follower === null ? 'FetchConsumer' : 'FetchFollower')
   }
 
-  /** The handler has returned without a response. */
+  /** Called when the handler has returned, but its response is still pending. */
   startWaiting(): void {
     if (this.#times !== null) this.#times.handledMs = this.#metrics.clock.monotonicMs()
     this.#isWaiting = true
@@ -89,7 +89,10 @@ export class RequestTiming {
     }
   }
 
-  /** Counts each error code, including NONE, as Kafka does. Produce and Fetch are too frequent for a search of all fields. */
+  /**
+   * Counts each error code, including NONE, as Kafka does. Produce and Fetch have a fast path, because searching all
+   * fields is too slow for them.
+   */
   #countErrors(body: unknown): void {
     const api = this.#api
     if (this.#key === produce.key) {

@@ -1,4 +1,4 @@
-/** Reads the records of the topic `_schemas`. The broker uses no library for this, so that it starts fast. */
+/** Reads the records of the `_schemas` topic. The broker uses no library for this, so that it starts fast. */
 import type { StoredSchema } from '../registry/registry-types.ts'
 
 /** A version of a subject. Soft-deleted versions still count. `stored` is null after a permanent deletion. */
@@ -9,8 +9,8 @@ export interface SchemaChange {
 }
 
 /**
- * Returns null for records of other kinds, and for schemas of other contexts: they have their own ids, and records do not
- * name their context.
+ * Returns null for records of other kinds, and for schemas outside the default context. Each context has its own ids,
+ * and produced records do not identify a context.
  */
 export function schemaChangeOf(key: Buffer | null, value: Buffer | null): SchemaChange | null {
   const { keytype, subject, version } = parseObject(key)

@@ -1,4 +1,4 @@
-/** Reads key stores, trust stores and the keys of OAuth tokens from files. */
+/** Reads key stores, trust stores and the keys that verify OAuth tokens from files. */
 import fs from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import type { TlsIdentity } from '../base/network.ts'
@@ -27,7 +27,7 @@ export function readTlsIdentity({ tls }: Pick<BrokerSecuritySettings, 'tls'>): T
   }
 }
 
-/** Returns a text that changes when one of the files changes. */
+/** Returns a fingerprint that changes when one of the files changes. */
 export function versionOfFiles({ tls }: Pick<BrokerSecuritySettings, 'tls'>): string {
   return [tls.keyStore, tls.trustStore]
     .map((file) => (file === null ? null : fs.statSync(file, { throwIfNoEntry: false })?.mtimeMs))

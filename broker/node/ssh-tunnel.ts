@@ -1,6 +1,6 @@
 /**
- * Connects through an SSH server with the program `ssh` of OpenSSH, so that the keys, the agent, the known hosts and
- * `~/.ssh/config` of the user apply. Each connection has its own process. No local port is opened.
+ * Connects through an SSH server with the OpenSSH client, so that the user's keys, agent, known hosts and
+ * `~/.ssh/config` apply. Each connection has its own process. No local port is opened.
  */
 import { spawn } from 'node:child_process'
 import { Duplex } from 'node:stream'
@@ -26,7 +26,7 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
   ],
 ]
 
-/** Rejects with the reason of `ssh`. The process ends with the returned stream. */
+/** Rejects with the error that `ssh` reports. Closing the returned stream kills the process. */
 export function throughSsh(
   { host, port, login, environment }: ProxyServer,
   target: { readonly host: string; readonly port: number; readonly timeoutMs: number },

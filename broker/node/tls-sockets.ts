@@ -100,7 +100,7 @@ export function tlsFailureOf({
   return CLIENT_PHRASES.find(([pattern]) => pattern.test(isClosedEarly ? 'CLOSED' : code))?.[1] ?? null
 }
 
-/** Completes a sentence that starts with the address of the broker, by the error code of OpenSSL or Node. */
+/** Error descriptions by OpenSSL or Node error code. Each completes a sentence that starts with the broker address. */
 const CLIENT_PHRASES: readonly (readonly [RegExp, string])[] = [
   [
     /SELF_SIGNED|UNABLE_TO_GET_ISSUER|UNABLE_TO_VERIFY/,
@@ -122,7 +122,7 @@ const CLIENT_PHRASES: readonly (readonly [RegExp, string])[] = [
   ],
 ]
 
-/** Returns the certificate of the server of an outgoing connection; null without TLS. */
+/** Returns the server certificate of an outgoing connection, or null without TLS. */
 export function certificateOf(socket: net.Socket): ServerCertificate | null {
   const certificate = socket instanceof tls.TLSSocket ? socket.getPeerX509Certificate() : undefined
   if (certificate === undefined) return null
@@ -131,8 +131,8 @@ export function certificateOf(socket: net.Socket): ServerCertificate | null {
 }
 
 /**
- * Returns the name in the certificate of the client in the format of RFC 2253, as Kafka uses it: `CN=alice,O=shop`.
- * Null without a certificate.
+ * Returns the client certificate's distinguished name in RFC 2253 format, as Kafka uses it: `CN=alice,O=shop`. Null
+ * without a certificate.
  */
 export function peerNameOf(socket: tls.TLSSocket): string | null {
   const subject = socket.getPeerX509Certificate()?.subject
@@ -150,7 +150,7 @@ function toTlsError(error: NodeJS.ErrnoException, client: string): NetworkError 
   )
 }
 
-/** What has happened and what to change, by the error code of OpenSSL or Node. */
+/** The problem and the suggested fix for each OpenSSL or Node error code. */
 const PHRASES: readonly (readonly [RegExp, string])[] = [
   [
     /WRONG_VERSION_NUMBER|HTTP_REQUEST|PACKET_LENGTH_TOO_LONG|UNSUPPORTED_PROTOCOL/,

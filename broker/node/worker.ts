@@ -43,7 +43,7 @@ const LAUNCHERS = {
 const channel = parentPort === null ? processChannel() : threadChannel(parentPort)
 
 const network = new CuttableNetwork(tcpNetwork, systemClock)
-/** If the node is a thread in the process of the supervisor, the supervisor has access to this memory. */
+/** The supervisor shares this memory if the node runs as a thread. */
 let sharedMemory = new Int32Array(new SharedArrayBuffer(SHARED_BYTES))
 const disk = createSlowDisk({
   disk: createNodeDisk(),
@@ -72,7 +72,6 @@ function freeze(): void {
   Atomics.wait(sharedMemory, SHARED_INDEX.freeze, FROZEN)
 }
 
-/** Applies the simulated faults. */
 function applyFaults({ unreachablePorts, diskLatencyMs }: FaultsMessage): void {
   network.cut(new Set(unreachablePorts))
   Atomics.store(sharedMemory, SHARED_INDEX.diskLatencyMs, diskLatencyMs)

@@ -27,7 +27,7 @@ function quotasWith(...entries: readonly QuotaEntry[]) {
 const CLIENT = { user: 'alice', clientId: 'etl' }
 
 describe('ClientQuotas', () => {
-  it('delays the connections above the rate of the broker', () => {
+  it("delays connections that exceed the broker's connection rate", () => {
     const { quotas } = quotasWith()
     const delays = Array.from({ length: 22 }, () => quotas.connectionDelayMs(2))
     expect(delays.slice(19)).toEqual([0, 500, 1_000])
@@ -39,14 +39,14 @@ describe('ClientQuotas', () => {
     expect(quotas.record('producer_byte_rate', CLIENT, 1e9)).toBe(0)
   })
 
-  it('keeps the rate of a client that waits for the returned time within 5 % of the quota', () => {
+  it('keeps a client that respects the throttle time within 5 % of its quota', () => {
     const { clock, quotas } = quotasWith(quota({ user: 'alice' }, 1_000))
     let sent = 0
     while (clock.nowMs < 120_000) {
       sent += 700
       clock.nowMs += 10 + quotas.record('producer_byte_rate', CLIENT, 700)
     }
-    const afterBurst = sent - 10_000 // the first window can be used at once
+    const afterBurst = sent - 10_000 // allows for the initial burst
     expect(afterBurst / 110).toBeGreaterThan(950)
     expect(afterBurst / 110).toBeLessThan(1_050)
   })

@@ -1,6 +1,6 @@
 /**
  * Enforces the client quotas of one broker. A quota applies to a user, a client id or both; the most specific quota
- * decides. The broker responds immediately and then stops reading from the client for a while (KIP-219). Source:
+ * wins. The broker responds immediately and then stops reading from the client for a while (KIP-219). Source:
  * ClientQuotaManager.
  */
 import type { Clock } from '../base/clock.ts'
@@ -64,7 +64,7 @@ export class ClientQuotas {
     return this.#limits.size > 0
   }
 
-  /** Replaces all quotas. The measured rates continue. */
+  /** Replaces all quotas. The measured rates are kept. */
   update(entries: Iterable<QuotaEntry>): void {
     this.#limits.clear()
     for (const { entity, values } of entries) {
@@ -83,7 +83,7 @@ export class ClientQuotas {
     return limit === null ? 0 : this.#measure(`${name} ${limit.key}`, limit.perSecond, value)
   }
 
-  /** Returns the most bytes that the client can fetch without being throttled. */
+  /** Returns the maximum number of bytes that the client can fetch without being throttled. */
   maxFetchBytes(client: QuotaClient): number {
     const limit = this.#limitOf('consumer_byte_rate', client)
     if (limit === null) return Number.POSITIVE_INFINITY
@@ -117,12 +117,15 @@ export class ClientQuotas {
     meter.window.record(value, size)
     const { sum, windowMs } = meter.window.total(size)
     const allowed = (perSecond * windowMs) / SECOND_MS
-    // After this time without values, the average is equal to the limit.
+    // If the client pauses for this long, its average rate drops to the limit.
     meter.throttleMs = sum <= allowed ? 0 : Math.round(((sum - allowed) / perSecond) * SECOND_MS)
     return meter.throttleMs
   }
 
-  /** The rate and the last throttle time of each measured client. A name is empty if the quota does not depend on it. */
+  /**
+   * The rate and the last throttle time of each measured client. The user or client id is empty if the quota does not
+   * depend on it.
+   */
   usage(name: ClientQuotaName) {
     return [...this.#meters]
       .filter(([key]) => key.startsWith(`${name} `))
@@ -154,7 +157,7 @@ export class ClientQuotas {
     return meter
   }
 
-  /** The order of Kafka's DefaultQuotaCallback: the first quota that exists decides. */
+  /** Uses the precedence of Kafka's DefaultQuotaCallback: the first matching quota wins. */
   #limitOf(name: ClientQuotaName, { user, clientId }: QuotaClient): Limit | null {
     const both = `${user}\0${clientId}`
     const candidates = [

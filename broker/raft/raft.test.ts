@@ -17,8 +17,8 @@ interface LogEntry {
 const KEPT_SNAPSHOTS = 2
 
 /**
- * One voter with a Raft state machine, a log in memory and a persisted vote. Voters serve entries below
- * `start` only as a snapshot. The array still contains them for comparisons.
+ * One voter with a Raft state machine, an in-memory log and a persisted vote. Voters serve entries below `start` only
+ * as a snapshot. The array still contains them for comparisons.
  */
 class Voter {
   log: LogEntry[] = []

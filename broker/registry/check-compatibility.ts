@@ -9,7 +9,7 @@ export interface VersionProblem extends Incompatibility {
   readonly direction: 'backward' | 'forward'
 }
 
-/** Returns the reasons why data of `previous` cannot be read with `next`. */
+/** Returns the reasons why data written with `previous` cannot be read with `next`. */
 export type CompareSchemas<Schema> = (previous: Schema, next: Schema) => readonly Incompatibility[]
 
 /** `versions` are ordered from the oldest to the latest. Levels without TRANSITIVE check only the latest. */

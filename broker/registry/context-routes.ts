@@ -1,11 +1,13 @@
-/** The requests below `/contexts`. */
+/** The routes under `/contexts`. */
 import type { HttpRequest } from '../http/http-request.ts'
 import type { HttpRoute } from '../http/http-routes.ts'
 import type { Registry } from './registry.ts'
 import { reply } from './registry-reply.ts'
 import { DEFAULT_CONTEXT, qualifySubject } from './subject-name.ts'
 
-/** Also serves `routes` below `/contexts/NAME`. Serializers select a context with this path in `schema.registry.url`. */
+/**
+ * Also serves `routes` under `/contexts/NAME`. Serializers select a context with this path in `schema.registry.url`.
+ */
 export function contextRoutes(registry: Registry, routes: readonly HttpRoute[]): readonly HttpRoute[] {
   return [
     { method: 'GET', path: '/contexts', handle: () => reply(registry.state.contexts()) },
@@ -23,7 +25,7 @@ export function contextRoutes(registry: Registry, routes: readonly HttpRoute[]):
 
 function inContext(route: HttpRoute, routes: readonly HttpRoute[]): HttpRoute {
   const { method, path } = route
-  // The settings of a context belong to its subject with an empty name.
+  // A context's settings are stored under an empty subject name in that context.
   const isSetting = path === '/config' || path === '/mode'
   const target =
     routes.find((other) => isSetting && other.method === method && other.path === `${path}/{subject}`) ??

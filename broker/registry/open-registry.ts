@@ -28,7 +28,7 @@ export interface RegistryOptions {
   readonly port: number | null
   readonly runtime: KafkaClientOptions['runtime']
   readonly logger: Logger
-  /** Default: no TLS, and everybody may do everything. */
+  /** Default: no TLS, authentication or authorization. */
   readonly security?: RegistrySecurity | undefined
 }
 

@@ -42,7 +42,7 @@ export class RegistryError extends HttpError {
   }
 }
 
-/** Returns the body of an error response. An error without a code of the API has its HTTP status as the code. */
+/** Returns the body of an error response. An error without a registry error code uses its HTTP status as the code. */
 export function errorBody(error: HttpError): object {
   return { error_code: error instanceof RegistryError ? error.code : error.status, message: error.message }
 }

@@ -1,6 +1,6 @@
 /**
- * Decides who may use the registry of a secured cluster. The registry reads and writes `_schemas` for its clients, so a
- * client needs the same permissions as for this topic: Read to read schemas, and Write to change them.
+ * Controls access to the registry of a secured cluster. The registry reads and writes `_schemas` on behalf of its
+ * clients, so a client needs permissions on this topic: Read to read schemas, and Write to change them.
  */
 import type { Clock } from '../base/clock.ts'
 import { SECOND_MS } from '../base/units.ts'
@@ -20,9 +20,9 @@ const MAX_CACHED_LOGINS = 1_000
 /** These POST requests change nothing: the look-up of a schema, and compatibility checks. */
 const READING_POST = /\/subjects\/\{subject\}$|\/compatibility\//
 
-/** The users and rules of the cluster. The functions return null for invalid credentials. */
+/** The authentication and authorization settings of the cluster. The functions return null for invalid credentials. */
 export interface RegistrySecurity extends Pick<HttpServerOptions, 'certificates'> {
-  /** Null allows everything to authenticated users. */
+  /** If null, authenticated users have full access. */
   readonly authorizer: AuthorizerSettings | null
   readonly isPassword: (username: string, password: string) => Promise<boolean>
   readonly userOfToken: (token: string) => Promise<string | null>

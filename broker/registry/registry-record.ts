@@ -1,6 +1,6 @@
 /**
- * The records of the topic `_schemas`, in Confluent's format: keys and values are JSON. Other registries can read the topic, and
- * this registry can read theirs.
+ * The records of the `_schemas` topic, in Confluent's format: keys and values are JSON. Other registries can read the
+ * topic, and this registry can read theirs.
  */
 import { z } from 'zod'
 import { MODES, RegistryConfig, type RegistryMode, StoredSchema } from './registry-types.ts'
@@ -35,7 +35,7 @@ export interface EncodedRecord {
   readonly value: Buffer | null
 }
 
-/** The tenant of a registry with one tenant. */
+/** The tenant name that a single-tenant registry uses. */
 const DEFAULT_TENANT = 'default'
 
 /** The order of the properties in the keys matters: compaction compares bytes. */

@@ -11,7 +11,7 @@ export function reply(value: unknown): HttpReply {
   return jsonReply(value as object, { headers: CONTENT_TYPE })
 }
 
-/** The text of a schema without JSON around it. */
+/** Responds with the raw schema text, without a JSON wrapper. */
 export function textReply(schema: string): HttpReply {
   return { headers: CONTENT_TYPE, body: schema }
 }

@@ -52,7 +52,7 @@ function metadataRoutes(registry: Registry): readonly HttpRoute[] {
   ]
 }
 
-/** The subject of a request. An alias stands for the subject that its settings name. */
+/** Returns the subject of a request, with aliases resolved. */
 function subjectOf(registry: Registry, request: HttpRequest): string {
   const subject = normalizeSubject(request.param('subject'))
   return registry.state.aliases().get(subject) ?? subject
@@ -200,7 +200,7 @@ function schemaRoutes(registry: Registry): readonly HttpRoute[] {
     if (!Number.isInteger(id)) throw new RegistryError(40403, `Schema ${request.param('id')} not found`)
     return registry.byId(id, request.query.get('subject'))
   }
-  const first = (request: HttpRequest) => find(request)[0] as StoredSchema // `byId` returns at least one
+  const first = (request: HttpRequest) => find(request)[0] as StoredSchema // `byId` returns at least one version
   return [
     { method: 'GET', path: '/schemas/types', handle: () => reply(SCHEMA_TYPES.toReversed()) },
     {
@@ -242,7 +242,7 @@ function schemaRoutes(registry: Registry): readonly HttpRoute[] {
           version: _version,
           id: _id,
           ...schema
-        } = describeAs(registry, request, stored as StoredSchema) // `byGuid` returns at least one
+        } = describeAs(registry, request, stored as StoredSchema) // `byGuid` returns at least one version
         return reply(schema)
       },
     },
@@ -282,7 +282,9 @@ function schemaRoutes(registry: Registry): readonly HttpRoute[] {
   ]
 }
 
-/** The subjects with the prefix of the request. With `aliases=true`, also the subjects of aliases with this prefix. */
+/**
+ * Returns the subjects that match the requested prefix. With `aliases=true`, includes the targets of matching aliases.
+ */
 function subjectsWithPrefix(
   { state }: Registry,
   request: HttpRequest,

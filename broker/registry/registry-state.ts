@@ -1,14 +1,11 @@
-/** The content of the registry in memory: the result of all records of the topic `_schemas`. */
+/** The in-memory state of the registry, replayed from the `_schemas` topic. */
 import type { RegistryChange } from './registry-record.ts'
 import type { CompatibilityLevel, RegistryConfig, RegistryMode, StoredSchema } from './registry-types.ts'
 import { DEFAULT_CONTEXT, normalizeSubject, parseSubject } from './subject-name.ts'
 
 const DEFAULT_LEVEL: CompatibilityLevel = 'BACKWARD'
 
-/**
- * Returns the key for the settings of the context of a subject. The default context has the global settings,
- * with the key null.
- */
+/** Returns the settings key of a subject's context. Null means the default context, which uses the global settings. */
 const contextOf = (subject: string) => {
   const { context } = parseSubject(subject)
   return context === DEFAULT_CONTEXT ? null : `:${context}:`
@@ -20,7 +17,7 @@ export class RegistryState {
   readonly #modes = new Map<string | null, RegistryMode>()
   /** The highest schema id of each context. Includes deleted schemas, because ids are never used again. */
   readonly #lastIds = new Map<string, number>()
-  /** The contexts that were created, also when they have no subjects. */
+  /** All created contexts, including empty ones. */
   readonly #contexts = new Set<string>()
 
   apply(change: RegistryChange): void {
@@ -74,7 +71,7 @@ export class RegistryState {
     return context === DEFAULT_CONTEXT || this.#contexts.has(context)
   }
 
-  /** The subjects whose settings name another subject, with the name of this subject. */
+  /** Returns each alias and its target subject. */
   aliases(): ReadonlyMap<string, string> {
     const aliases = new Map<string, string>()
     for (const [subject, { alias }] of this.#configs)
@@ -88,7 +85,7 @@ export class RegistryState {
     for (const versions of this.#subjects.values()) yield* versions.values()
   }
 
-  /** The version of the next schema of a subject. */
+  /** Returns the next version number of a subject. */
   nextVersion(subject: string): number {
     return (this.versions(subject, { withDeleted: true }).at(-1)?.version ?? 0) + 1
   }
@@ -102,7 +99,7 @@ export class RegistryState {
     return this.#configs.get(subject) ?? null
   }
 
-  /** The subjects and contexts with a mode of their own. */
+  /** The subjects and contexts that override the mode. */
   subjectsWithMode(): readonly string[] {
     return [...this.#modes.keys()].filter((subject) => subject !== null)
   }

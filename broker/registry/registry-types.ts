@@ -1,4 +1,4 @@
-/** The data of the registry, with the names of Confluent's REST API. */
+/** The registry's data types. Their names follow Confluent's REST API. */
 import { z } from 'zod'
 
 export const SCHEMA_TYPES = ['AVRO', 'JSON', 'PROTOBUF'] as const
@@ -18,7 +18,7 @@ export type CompatibilityLevel = (typeof LEVELS)[number]
 export const MODES = ['READWRITE', 'READONLY', 'READONLY_OVERRIDE', 'IMPORT', 'FORWARD'] as const
 export type RegistryMode = (typeof MODES)[number]
 
-/** A schema of another subject that a schema uses. */
+/** A reference to a schema in another subject. */
 export const Reference = z.object({
   name: z.string(),
   subject: z.string(),

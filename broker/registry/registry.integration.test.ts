@@ -61,7 +61,7 @@ describe('subjects', () => {
     expect(await call('POST', '/subjects/orders-value', record([id]))).toMatchObject({ id: 1, version: 1 })
   })
 
-  it('refuse an incompatible schema with the place and the reason', async () => {
+  it('reject an incompatible schema, and report the location and the reason', async () => {
     const incompatible = record([id, note, { name: 'total', type: 'int' }])
     const refused = await call('POST', '/subjects/orders-value/versions', incompatible)
     expect(refused).toMatchObject({ error_code: 409, message: expect.stringContaining('/fields/2') })
@@ -80,7 +80,7 @@ describe('subjects', () => {
     })
   })
 
-  it('are deleted softly, then permanently, unless another schema refers to them', async () => {
+  it('are soft-deleted, then permanently deleted, unless another schema refers to them', async () => {
     await call('POST', '/subjects/address/versions', {
       schema: JSON.stringify({ type: 'record', name: 'Address', fields: [] }),
     })
@@ -109,7 +109,7 @@ describe('subjects', () => {
     ['GET', '/mode/copy', undefined, 40409],
     ['PUT', '/config', { compatibility: 'SOMETIMES' }, 42203],
     ['PUT', '/mode', { mode: 'SOMETIMES' }, 42204],
-  ])('%s %s is refused', async (method, path, body, code) => {
+  ])('%s %s is rejected', async (method, path, body, code) => {
     expect(await call(method, path, body)).toMatchObject({ error_code: code })
   })
 
@@ -151,7 +151,7 @@ describe('subjects', () => {
     expect(await call('GET', `/schemas/guids/${unknown}`)).toMatchObject({ error_code: 40403 })
   })
 
-  it('can be registered and requested as a serialized Protobuf descriptor, as by clients for Python', async () => {
+  it('can be registered and requested as a serialized Protobuf descriptor, as Python clients do', async () => {
     const schema = 'syntax = "proto3"; package shop; message Serialized { int64 id = 1; }'
     const path = '/subjects/serialized/versions'
     await call('POST', path, { schemaType: 'PROTOBUF', schema })
@@ -187,7 +187,7 @@ describe('subjects', () => {
     expect(await call('GET', '/schemas?ruleType=CEL')).toMatchObject([{ subject: 'ruled' }])
   })
 
-  it('with the policy LENIENT accept new properties of open JSON Schemas', async () => {
+  it('with the LENIENT policy accept new properties of open JSON Schemas', async () => {
     const schema = (...names: string[]) => ({
       schemaType: 'JSON',
       schema: JSON.stringify({
@@ -202,7 +202,7 @@ describe('subjects', () => {
     expect(await call('POST', path, schema('a', 'b'))).toMatchObject({ version: 2 })
   })
 
-  it('lose their own modes when a mode is set recursively', async () => {
+  it('lose their mode overrides when a mode is set recursively', async () => {
     await call('PUT', '/mode/lenient', { mode: 'READONLY' })
     expect(await call('POST', '/subjects/lenient/versions', record([id]))).toMatchObject({
       error_code: 42205,
@@ -255,7 +255,7 @@ describe('bad input', () => {
 })
 
 describe('two registries of one cluster', () => {
-  it('give each schema its own id, also when they write at the same time', async () => {
+  it('give each schema its own id, even when they write at the same time', async () => {
     const other = await open()
     const register = (index: number) =>
       call(
@@ -275,7 +275,7 @@ describe('two registries of one cluster', () => {
     await other.stop()
   })
 
-  it('read the schemas of other registries after a restart, in the format of Confluent', async () => {
+  it("read the schemas of other registries after a restart, in Confluent's format", async () => {
     await registry.stop()
     registry = await open()
     expect(await call('GET', '/subjects/orders-value/versions')).toEqual([1, 2, 3])

@@ -27,7 +27,10 @@ type SchemaIdentity = Pick<ParsedSchema, 'identity' | 'normalizedIdentity'>
 export class Registry {
   readonly #log: SchemaLog
   readonly #parser: SchemaParser
-  /** Parsing all schemas for each registration would take seconds. Null for a schema that this registry cannot parse. */
+  /**
+   * Caches schema identities, because parsing all schemas for each registration would take seconds. Null for a schema
+   * that this registry cannot parse.
+   */
   readonly #identities = new WeakMap<StoredSchema, SchemaIdentity | null>()
 
   constructor(log: SchemaLog) {
@@ -223,8 +226,9 @@ export class Registry {
   }
 
   /**
-   * Deletes a version softly: its schema can still be read by id. With `isPermanent`, removes a soft-deleted
-   * version permanently. @throws RegistryError 40401, 40402, 40406, 40407, 42205, 42206.
+   * Soft-deletes a version: its schema can still be read by id. With `isPermanent`, removes a soft-deleted version
+   * permanently.
+   * @throws RegistryError 40401, 40402, 40406, 40407, 42205, 42206.
    */
   deleteVersion(
     subject: string,
@@ -232,7 +236,7 @@ export class Registry {
     { isPermanent }: { readonly isPermanent: boolean },
   ): Promise<number> {
     return this.#log.write((state) => {
-      // The latest version is the latest one that is not deleted.
+      // `latest` skips deleted versions.
       const withDeleted = isPermanent || !LATEST.includes(text)
       const stored = this.version(subject, text, { withDeleted })
       const { version, deleted } = stored
@@ -309,7 +313,7 @@ export class Registry {
     })
   }
 
-  /** Returns null for a schema of another registry that this registry cannot parse. */
+  /** Returns null if the schema cannot be parsed. Another registry may have written it. */
   #identityOf(stored: StoredSchema): SchemaIdentity | null {
     const known = this.#identities.get(stored)
     if (known !== undefined) return known
@@ -338,7 +342,7 @@ export class Registry {
   }
 }
 
-/** Records a context with its first subject, as Confluent's registry does. */
+/** Records a context when its first subject is registered, as Confluent's registry does. */
 function newContext(subject: string, state: RegistryState): readonly RegistryChange[] {
   const { context } = parseSubject(subject)
   return state.hasContext(context) ? [] : [{ type: 'context', context, exists: true }]

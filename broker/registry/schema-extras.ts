@@ -7,7 +7,7 @@ import type { TagRequest } from './tags/schema-tags.ts'
 
 type Section = Readonly<Record<string, unknown>>
 
-/** Adds the default and the override of the settings to a schema. @throws RegistryError 42210. */
+/** Applies the configured default and override metadata and rules to a schema. @throws RegistryError 42210. */
 export function withConfiguredExtras(input: SchemaInput, config: RegistryConfig): SchemaInput {
   const { defaultMetadata, overrideMetadata, defaultRuleSet, overrideRuleSet } = config
   const metadata = [defaultMetadata, input.metadata, overrideMetadata].reduce<Section | null>(

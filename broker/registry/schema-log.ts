@@ -1,7 +1,7 @@
 /**
- * The topic `_schemas`. All registries of a cluster use the same transactional id as a lock: a registry that
- * opens its producer fences the others. A registry that can commit has therefore read all earlier changes,
- * and schema ids are unique without a leader.
+ * The `_schemas` topic. All registries of a cluster use the same transactional id as a lock: a registry that
+ * initializes its producer fences the others. A registry that can commit has therefore read all earlier changes, and
+ * schema ids are unique without a leader.
  */
 import { assert } from '../base/assert.ts'
 import { describeError, type Logger } from '../base/logger.ts'
@@ -18,7 +18,7 @@ export const SCHEMAS_TOPIC = '_schemas'
 const TRANSACTIONAL_ID = 'loupe-schema-registry'
 const MAX_REPLICAS = 3
 
-/** Maximum size of a record of the topic. The default of Kafka, 1 MiB, is too small for some schemas. */
+/** Maximum record size in `_schemas`. Kafka's default of 1 MiB is too small for some schemas. */
 const MAX_RECORD_BYTES = 8 * MIB
 
 /** Maximum number of attempts of a write. An attempt fails if another registry writes at the same time. */
@@ -72,7 +72,7 @@ export class SchemaLog {
   async stop(): Promise<void> {
     this.#abort.abort()
     await this.#tail.catch(() => {})
-    await this.#producer?.close().catch(() => {}) // the cluster may have stopped before
+    await this.#producer?.close().catch(() => {}) // the cluster may already be down
     await this.#reading
     await this.#client.close()
   }
@@ -99,8 +99,8 @@ export class SchemaLog {
   }
 
   /**
-   * Writes the changes that `decide` returns for the current state, and resolves with its result when they are applied. Calls
-   * `decide` again if another registry has written in the meantime. Errors of `decide` reject the call.
+   * Calls `decide` with the current state and writes the changes. Resolves with `result` after applying them. Retries
+   * if another registry has written in the meantime. Rejects if `decide` throws.
    */
   write<Result>(
     decide: (state: RegistryState) => {
@@ -134,7 +134,7 @@ export class SchemaLog {
     }
   }
 
-  /** Opens the producer if necessary. It fences the other registries, so their last records are then readable. */
+  /** Opens the producer if necessary. This fences the other registries and ends their open transactions. */
   async #openProducer(): Promise<TransactionalProducer> {
     if (this.#producer !== null) return this.#producer
     if (this.#reading === null) {

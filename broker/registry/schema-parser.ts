@@ -18,14 +18,14 @@ const MAX_PARSED = 1_000
 /** Maximum length of a chain of references. */
 const MAX_REFERENCE_DEPTH = 50
 
-/** A schema, and the subject in whose context its references are. */
+/** A schema and its subject. References are resolved in the subject's context. */
 export type SchemaSource = Pick<SchemaInput, 'schema' | 'schemaType' | 'references'> & {
   readonly subject: string
 }
 
 export class SchemaParser {
   readonly #state: RegistryState
-  /** The cached results. The schemas that were used last are at the end. */
+  /** An LRU cache. The most recently used schema is last. */
   readonly #parsed = new Map<string, ParsedSchema>()
 
   constructor(state: RegistryState) {

@@ -66,7 +66,7 @@ export function configRoutes(registry: Registry): readonly HttpRoute[] {
 }
 
 export function modeRoutes(registry: Registry): readonly HttpRoute[] {
-  /** With `recursive=true`, the subjects of the registry or context lose their own modes. */
+  /** `recursive=true` removes the mode overrides of all subjects in the registry or context. */
   const ownModes = (request: HttpRequest, subject: string | null): readonly RegistryChange[] =>
     isSet(request, 'recursive')
       ? registry.state
@@ -117,7 +117,9 @@ export function modeRoutes(registry: Registry): readonly HttpRoute[] {
   ]
 }
 
-/** True if the settings of `owner` apply to a subject: a subject, a context, or the whole registry (null). */
+/**
+ * True if the subject is in the scope of `owner`. The owner is a subject, a context, or null for the whole registry.
+ */
 function isIn(subject: string, owner: string | null): boolean {
   if (owner === null || owner === subject) return true
   const { context, name } = parseSubject(owner)

@@ -11,7 +11,7 @@ export interface QualifiedSubject {
 }
 
 export function parseSubject(text: string): QualifiedSubject {
-  // Requests look at thousands of names, and most of them have no context.
+  // Fast path: a request can parse thousands of names, and most have no context.
   if (!text.startsWith(':')) return { context: DEFAULT_CONTEXT, name: text }
   const match = /^:(\.[^:]*):(.*)$/s.exec(text)
   return match === null

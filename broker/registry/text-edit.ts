@@ -1,4 +1,4 @@
-/** Replaces the characters from `start` to before `end`. */
+/** Replaces the characters in the range [start, end). */
 export interface TextEdit {
   readonly start: number
   readonly end: number

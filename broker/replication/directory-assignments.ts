@@ -18,10 +18,7 @@ export const MAX_ASSIGNMENTS_PER_REQUEST = 2_250
 /** Delay before a request, so that one request can report several replicas. */
 const COLLECT_DELAY_MS = 20
 
-/**
- * Pause before the next request after an error, or if the image does not contain the reported directories
- * yet.
- */
+/** Backoff before the next request after an error, or if the image does not contain the reported directories yet. */
 const RETRY_DELAY_MS = SECOND_MS
 
 /** A replica whose directory the controller does not know. */

@@ -1,7 +1,4 @@
-/**
- * Tests a broker with several log directories in a whole cluster in memory. One of the directories fails
- * under load.
- */
+/** Tests a broker with several log directories in an in-memory cluster. One of the directories fails under load. */
 import { afterEach, describe, expect, it } from 'vitest'
 import { systemClock } from '../node/system-clock.ts'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'

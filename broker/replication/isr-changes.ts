@@ -14,7 +14,7 @@ import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
 import type { Uuid } from '../wire/reader.ts'
 import type { IsrProposal, Partition } from './partition.ts'
 
-/** Pause before the next request after a failure. */
+/** Backoff before the next request after a failure. */
 const RETRY_DELAY_MS = 100
 
 /** Maximum number of partitions per request. The next request contains the other partitions. */
@@ -56,7 +56,7 @@ export class IsrChanges {
     this.#waiting.set(partition, proposal)
     if (this.#isSending || this.#stopped.signal.aborted) return
     this.#isSending = true
-    // Waits until the current task ends. Partitions that change in the same task then share one request.
+    // Waits until the current tick ends. Partitions that change in the same tick then share one request.
     Promise.resolve()
       .then(() => this.#sendAll())
       .catch(this.#options.onFatal)

@@ -17,7 +17,7 @@ export function partitionForKey(
   let hash = 0
   for (let index = 0; index < key.length; index += 1) hash = (Math.imul(hash, 31) + key.charCodeAt(index)) | 0
   if (!usesKafkaKeyHash(image)) return (hash & 0x7fff_ffff) % count
-  // `Utils.abs` of Kafka returns 0 for the smallest integer, whose absolute value has more than 32 bits.
+  // Kafka's `Utils.abs` returns 0 for Integer.MIN_VALUE, whose absolute value does not fit in an int32.
   return hash === MIN_INT32 ? 0 : Math.abs(hash) % count
 }
 

@@ -37,8 +37,8 @@ export const EARLIEST_PENDING_UPLOAD_TIMESTAMP = -6
 const ANY_EPOCH = -1
 
 /**
- * The end of a read. Consumers read up to the high watermark or the last stable offset, followers up to the
- * log end offset.
+ * How far a fetch may read. Consumers read up to the high watermark or the last stable offset, followers up to the log
+ * end offset.
  */
 export type IsolationLevel = 'readUncommitted' | 'readCommitted' | 'logEnd'
 
@@ -75,12 +75,12 @@ export interface PartitionServices {
   readonly proposeIsr: (partition: Partition, proposal: IsrProposal) => void
 }
 
-/** Pause before the next ISR proposal after the controller has rejected a proposal. */
+/** Backoff before the next ISR proposal after the controller has rejected a proposal. */
 const REJECTED_ISR_BACKOFF_MS = 200
 
 /** A replica on this broker. It is the leader or a follower. */
 export class Partition {
-  /** Records between this follower and the high watermark of the leader, at the last fetch. */
+  /** How many records this follower was behind the leader's high watermark at the last fetch. */
   lagRecords = 0
   readonly topic: string
   readonly topicId: Uuid

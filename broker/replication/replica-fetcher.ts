@@ -51,7 +51,7 @@ const TRANSIENT_ERRORS: ReadonlySet<ErrorName> = new Set([
 /** Pause before the next fetch of a throttled replica. */
 const THROTTLED_BACKOFF_MS = 200
 
-/** Pause before the next fetch of a partition after a transient error. */
+/** Backoff before the next fetch of a partition after a transient error. */
 const TRANSIENT_ERROR_BACKOFF_MS = 50
 
 /** Limits and wait times of replica fetches, named after Kafka's configs. */
@@ -122,8 +122,8 @@ export class ReplicaFetcher {
       hasCaughtUp: false,
     })
     this.#isStale = true
-    // Fetch the first partition immediately. It can take a long time to open the other partitions, so later
-    // requests add them.
+    // Fetch the first partition immediately. Opening the other logs can be slow, so those partitions join later
+    // fetches.
     if (this.#followed.size === 1) this.#wake()
   }
 
@@ -251,7 +251,7 @@ export class ReplicaFetcher {
     await this.#apply(response, requestedPartitions)
   }
 
-  /** Limits the duration of the long poll, so that it ends before the pause of another partition ends. */
+  /** Caps the long poll, so that it does not outlast another partition's backoff. */
   #shortestPauseMs(): number {
     const nowMs = this.#options.runtime.clock.monotonicMs()
     let ms = Number.POSITIVE_INFINITY
@@ -300,8 +300,8 @@ export class ReplicaFetcher {
   }
 
   /**
-   * The fetch offset tells the leader which records the follower has. If records need a sync, sync them
-   * before the next fetch.
+   * The fetch offset tells the leader which records the follower has. If a flush is due, flush the log before the next
+   * fetch.
    */
   async #syncReadyPartitions(): Promise<FollowedPartition[]> {
     const followedPartitions = this.#partitionsToFetch()
@@ -315,11 +315,11 @@ export class ReplicaFetcher {
           this.#pauseAfter(error, followed)
         }
       }),
-    ) // one entry per partition of this leader
+    ) // bounded by the leader's partition count
     return this.#partitionsToFetch()
   }
 
-  /** Pauses a partition after an error. Any error other than KafkaError is a bug and is thrown again. */
+  /** Pauses a partition after an error. Any error other than KafkaError is a bug and is rethrown. */
   #pauseAfter(error: unknown, followed: FollowedPartition): void {
     if (!(error instanceof KafkaError)) throw error
     this.#pause(followed, this.#options.settings().replicaFetchBackoffMs)

@@ -374,7 +374,7 @@ export class ReplicaManager {
     return result
   }
 
-  /** As in Kafka, a full disk is a failed directory if another replica can become the leader. */
+  /** As in Kafka, a full disk takes the directory offline if another replica can become the leader. */
   #appendAsLeader(partition: Partition, ...append: Parameters<Partition['append']>): AppendResult {
     try {
       return partition.append(...append)

@@ -3,7 +3,7 @@ import type { PartitionImage } from '../metadata/topics.ts'
 import { Meter } from '../metrics/meter.ts'
 import { TopicMetrics } from '../metrics/topic-metrics.ts'
 
-/** The measurements of the replicas of a broker. `node/broker-mbeans.ts` has their names in Kafka. */
+/** A broker's replica metrics. `node/broker-mbeans.ts` exposes them under Kafka's MBean names. */
 export class ReplicaMetrics {
   readonly topics: TopicMetrics
   readonly isrShrinks: Meter
@@ -17,7 +17,7 @@ export class ReplicaMetrics {
     this.failedIsrUpdates = new Meter(clock)
   }
 
-  /** Counts a change of a partition that this broker leads. */
+  /** Counts an ISR change of a partition that this broker leads. */
   countIsrChange(before: PartitionImage, after: PartitionImage): void {
     const growth = after.inSyncReplicas.length - before.inSyncReplicas.length
     if (growth < 0) this.isrShrinks.mark()

@@ -1,4 +1,4 @@
-/** Tests moves of replicas between the log directories of a broker, in a whole cluster in memory. */
+/** Tests moves of replicas between the log directories of a broker, in an in-memory cluster. */
 import { afterEach, describe, expect, it } from 'vitest'
 import { systemClock } from '../node/system-clock.ts'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'

@@ -28,7 +28,7 @@ export const MOVE_SLICE_BYTES = 256 * KIB
  */
 const LAST_SLICE_BYTES = MIB
 
-/** Pause after a disk error, or while the rate limit is exceeded. */
+/** Backoff after a disk error, or while the rate limit is exceeded. */
 const PAUSE_MS = 100
 
 interface ReplicaMove {

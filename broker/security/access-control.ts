@@ -1,19 +1,19 @@
-/** The current authorizer of a broker. It logs denied requests and changes with the ACLs in the metadata image. */
+/** Keeps a broker's authorizer in sync with the ACLs in the metadata image, and logs denied requests. */
 import type { Logger } from '../base/logger.ts'
 import type { Acl, Operation, ResourceType } from './acl.ts'
 import { type AccessDecision, Authorizer, type AuthorizerSettings, type Requester } from './authorizer.ts'
 
-/** A decision for the audit log. */
+/** An authorization decision for the audit log. */
 export interface AuditEvent extends Requester, Pick<AccessDecision, 'isAllowed' | 'rule'> {
   readonly operation: Operation
   readonly resourceType: ResourceType
   readonly resourceName: string
 }
 
-/** Receives decisions. It must not block. */
+/** Receives authorization decisions. It must not block. */
 export type Audit = (event: AuditEvent) => void
 
-/** Decides about all requests of a broker. */
+/** Authorizes all requests to a broker. */
 export class AccessControl {
   readonly #settings: AuthorizerSettings
   readonly #logger: Logger
@@ -32,7 +32,7 @@ export class AccessControl {
     this.#authorizer = new Authorizer(this.#settings, acls)
   }
 
-  /** Returns true if the requester may use the operation. Use it to filter a list. */
+  /** Returns true if the requester may perform the operation. Use it to filter a list. */
   allows(
     requester: Requester,
     operation: Operation,
@@ -41,7 +41,7 @@ export class AccessControl {
     return this.#authorizer.decide(requester, operation, resource).isAllowed
   }
 
-  /** As `allows`, and adds the decision to the audit log. Logs a denied request with the rule that decides. */
+  /** Like `allows`, but also writes to the audit log. Logs each denial with the rule that caused it. */
   check(
     requester: Requester,
     operation: Operation,
@@ -68,7 +68,7 @@ export class AccessControl {
     return isAllowed
   }
 
-  /** Returns true if the requester may use the operation on at least one resource of this type. */
+  /** Returns true if the requester may perform the operation on at least one resource of this type. */
   allowsAny(requester: Requester, operation: Operation, type: ResourceType): boolean {
     return this.#authorizer.allowsAny(requester, operation, type)
   }

@@ -31,7 +31,7 @@ describe('matchesFilter', () => {
     ['the prefix of this name', { resourceNameFilter: 'orders', patternTypeFilter: 4 }, false],
     ['everything that applies to the resource', { resourceNameFilter: 'orders', patternTypeFilter: 2 }, true],
     ['everything that applies to another resource', { resourceNameFilter: 'x', patternTypeFilter: 2 }, false],
-  ] as const)('compares a filter for %s', (_title, fields, expected) => {
+  ] as const)('matches ACLs against a filter for %s', (_title, fields, expected) => {
     expect(matchesFilter({ ...ANY, ...fields }, ACL)).toBe(expected)
   })
 
@@ -52,7 +52,7 @@ describe('invalid ACLs and filters', () => {
     ['resource name', { resourceName: '' }],
     ['kafka-cluster', { resourceType: 4, resourceName: 'mine' }],
     ['principal', { principal: 'alice' }],
-  ])('names the wrong %s', (text, fields) => {
+  ])('reports an invalid %s', (text, fields) => {
     expect(problemOfAcl({ ...ACL, ...fields })).toContain(text)
   })
 

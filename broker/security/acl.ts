@@ -1,7 +1,7 @@
 /** The ids of ACL operations, resource types, pattern types and permissions in Kafka's protocol, and ACL filters. */
 import type { AccessControlEntryRecord } from '../wire/generated/access-control-entry-record.ts'
 
-/** Operations that a client can use on a resource. */
+/** Operations that a client can perform on a resource. */
 export const OPERATION = {
   READ: 3,
   WRITE: 4,

@@ -50,7 +50,7 @@ describe('Authorizer', () => {
     ['another user', acl({ principal: 'User:bob' }), 'orders', false],
     ['all users', acl({ principal: 'User:*' }), 'orders', true],
     ['all operations', acl({ operation: 'ALL' }), 'orders', true],
-  ] as const)('compares an ACL for %s', (_title, rule, name, expected) => {
+  ] as const)('evaluates an ACL for %s', (_title, rule, name, expected) => {
     expect(isAllowed([rule], 'READ', name)).toBe(expected)
   })
 
@@ -78,7 +78,7 @@ describe('Authorizer', () => {
     ['a literal', {}],
     ['a wildcard', { resourceName: '*' }],
     ['a prefixed', { ...PREFIXED, resourceName: 'o' }],
-  ])('prefers %s DENY to every ALLOW', (_title, fields) => {
+  ])('gives %s DENY precedence over every ALLOW', (_title, fields) => {
     const allowed = [acl({}), acl({ resourceName: '*' }), acl({ ...PREFIXED, resourceName: 'ord' })]
     const denied = acl({ ...DENY, ...fields })
     expect(isAllowed([...allowed, denied], 'READ')).toBe(false)
@@ -121,7 +121,7 @@ describe('Authorizer', () => {
       [acl({ operation: 'WRITE', resourceName: '*' }), acl({ ...DENY, operation: 'WRITE' })],
       true,
     ],
-  ] as const)('finds out whether the user can write to any topic with %s', (_title, acls, expected) => {
+  ] as const)('checks whether the user can write to any topic with %s', (_title, acls, expected) => {
     expect(authorizer(acls).allowsAny(ALICE, 'WRITE', 'TOPIC')).toBe(expected)
   })
 })

@@ -1,6 +1,6 @@
 /**
- * Decides whether a principal may use an operation on a resource. The rules are those of Kafka's
- * StandardAuthorizer: super users may do everything, a matching DENY is stronger than every ALLOW, and some
+ * Decides whether a principal may perform an operation on a resource. The rules are those of Kafka's
+ * StandardAuthorizer: super users may do everything, a matching DENY takes precedence over every ALLOW, and some
  * operations imply DESCRIBE or DESCRIBE_CONFIGS.
  */
 import {
@@ -15,24 +15,24 @@ import {
   WILDCARD,
 } from './acl.ts'
 
-/** The principal of ACLs for all users. */
+/** The wildcard principal, which matches all users. */
 const ALL_USERS = 'User:*'
 
 /** The configs of the authorizer. */
 export interface AuthorizerSettings {
-  /** Principals such as `User:admin` that may do everything. super.users */
+  /** Principals such as `User:admin` that bypass ACLs. super.users */
   readonly superUsers: ReadonlySet<string>
-  /** Whether everybody may use resources without ACLs. allow.everyone.if.no.acl.found */
+  /** Whether all users may access resources that have no ACLs. allow.everyone.if.no.acl.found */
   readonly allowsWithoutAcl: boolean
 }
 
-/** Who wants to use an operation, for example `User:alice` from `10.0.0.4`. */
+/** The principal and host of a request, for example `User:alice` from `10.0.0.4`. */
 export interface Requester {
   readonly principal: string
   readonly host: string
 }
 
-/** The decision and the rule that it follows. `acl` is set if an ACL decides. */
+/** The authorization result and the rule that caused it. `acl` is set if that rule is an ACL. */
 export interface AccessDecision {
   readonly isAllowed: boolean
   readonly rule: 'super-user' | 'acl' | 'no-matching-acl' | 'no-acl-for-resource'
@@ -55,7 +55,7 @@ const IMPLIES_DESCRIBE: ReadonlySet<number> = new Set([
 class AclIndex {
   readonly literal = new Map<string, Acl[]>()
   readonly prefixed = new Map<string, Acl[]>()
-  /** The different lengths of the prefixes. */
+  /** The distinct lengths of the prefixed resource names. */
   readonly prefixLengths = new Set<number>()
 
   add(acl: Acl): void {
@@ -85,7 +85,7 @@ class AclIndex {
   }
 }
 
-/** Decides with a fixed list of ACLs. After a change of the ACLs, create a new authorizer. */
+/** Authorizes requests against a fixed list of ACLs. Create a new authorizer when the ACLs change. */
 export class Authorizer {
   readonly #settings: AuthorizerSettings
   readonly #byType = new Map<number, AclIndex>()
@@ -99,7 +99,7 @@ export class Authorizer {
     }
   }
 
-  /** Decides about one resource. */
+  /** Authorizes an operation on one resource. */
   decide(
     requester: Requester,
     operation: Operation,
@@ -122,7 +122,7 @@ export class Authorizer {
   }
 
   /**
-   * Returns true if the requester may use the operation on at least one possible resource of the type. Source:
+   * Returns true if the requester may perform the operation on at least one possible resource of the type. Source:
    * Authorizer.authorizeByResourceType.
    */
   allowsAny(requester: Requester, operation: Operation, type: ResourceType): boolean {
@@ -141,7 +141,7 @@ export class Authorizer {
   }
 }
 
-/** Returns true if the names of `inner` are a subset of the names of `outer`. */
+/** Returns true if `outer` matches every resource name that `inner` matches. */
 function contains(outer: Acl, inner: Acl): boolean {
   if (outer.patternType === PATTERN.PREFIXED) return inner.resourceName.startsWith(outer.resourceName)
   return inner.patternType === PATTERN.LITERAL && inner.resourceName === outer.resourceName

@@ -1,5 +1,5 @@
 /**
- * Creates certificates for development: an own certificate authority (CA), and certificates that it has signed. Node
+ * Creates certificates for development: a private certificate authority (CA), and certificates that it has signed. Node
  * generates the keys; node-forge writes the certificates and the PKCS #12 files.
  */
 import { generateKeyPairSync, randomBytes } from 'node:crypto'
@@ -10,7 +10,7 @@ import { type Asn1, forge } from './forge.ts'
 const KEY_BITS = 2_048
 const AUTHORITY_LIFETIME_MS = 3_650 * DAY_MS
 
-/** Lifetime of a signed certificate. Clients reject certificates with more than 825 days. */
+/** Lifetime of a signed certificate. Clients reject certificates that are valid for more than 825 days. */
 const CERTIFICATE_LIFETIME_MS = 820 * DAY_MS
 
 /** A certificate and its private key in PEM format. */
@@ -83,8 +83,8 @@ function create(options: {
   })
   const certificate = forge().pki.createCertificate()
   certificate.publicKey = forge().pki.publicKeyFromPem(publicKey)
-  certificate.serialNumber = `01${randomBytes(15).toString('hex')}` // a positive number
-  certificate.validity.notBefore = new Date(options.nowMs - DAY_MS) // the clocks of clients may be slow
+  certificate.serialNumber = `01${randomBytes(15).toString('hex')}` // the serial number must be positive
+  certificate.validity.notBefore = new Date(options.nowMs - DAY_MS) // allows for clock skew
   certificate.validity.notAfter = new Date(options.endsAtMs)
   const subject = [{ name: 'commonName', value: options.commonName }]
   certificate.setSubject(subject)

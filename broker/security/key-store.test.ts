@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest'
 import { createAuthority } from './certificates.ts'
 import { readKeyStore, readTrustStore } from './key-store.ts'
 
-/** Files that `keytool` of Java 17 has written. The password is `secret1`, and the password of the JKS key `secret2`. */
+/** Key stores created by Java 17's `keytool`. The store password is `secret1`. The JKS key password is `secret2`. */
 const FILES = {
   'key.jks':
     '/u3+7QAAAAIAAAABAAAAAQAGb3JkZXJzAAABoqn6tZoAAAB/MH0wDgYKKwYBBAEqAhEBAQUABGvKLTHHlX1iCaKtc1RBawG2Y/PI' +
@@ -83,7 +83,7 @@ describe('readTrustStore', () => {
     expect(() => readTrustStore({ bytes, password: 'secret1' })).toThrow('is not a PEM, PKCS #12 or JKS file')
   })
 
-  it('rejects half of a JKS file', () => {
+  it('rejects a truncated JKS file', () => {
     const bytes = bytesOf('trust.jks').subarray(0, 200)
     expect(() => readTrustStore({ bytes, password: '' })).toThrow('is a damaged JKS file')
   })
@@ -95,7 +95,7 @@ describe('readKeyStore', () => {
     expect(new X509Certificate(pem).checkPrivateKey(createPrivateKey(pem))).toBe(true)
   })
 
-  it('reports a wrong password of the key', () => {
+  it('reports a wrong key password', () => {
     const file = { bytes: bytesOf('key.jks'), password: 'secret1' }
     expect(() => readKeyStore(file, '')).toThrow('needs another password for its private key')
   })

@@ -39,8 +39,8 @@ export function readTrustStore(file: KeyStoreFile): string {
 }
 
 /**
- * Returns a private key with its certificates. `keyPassword` is the password of the key; empty if it is the same as the
- * password of the file. @throws KeyStoreError.
+ * Returns a private key with its certificates. An empty `keyPassword` means that the key uses the store password.
+ * @throws KeyStoreError.
  */
 export function readKeyStore(file: KeyStoreFile, keyPassword: string): TlsIdentity {
   const password = keyPassword === '' ? file.password : keyPassword
@@ -108,7 +108,7 @@ function readJks({ bytes, password }: KeyStoreFile): JksEntry[] {
     .update(JKS_CHECKSUM_TEXT)
     .update(content)
     .digest()
-  // Java reads the certificates without a password, and then does not check the file.
+  // Without a password, Java reads the certificates and skips the integrity check.
   if (password !== '' && !checksum.equals(bytes.subarray(-SHA1_BYTES)))
     throw new KeyStoreError('needs another password, or is damaged')
   const reader = new JksReader(content)
@@ -122,7 +122,7 @@ function readJks({ bytes, password }: KeyStoreFile): JksEntry[] {
   }
 }
 
-/** Reads the values of a JKS file. Throws RangeError at its end. */
+/** Reads the values of a JKS file. Throws RangeError on a read past the end. */
 class JksReader {
   readonly #bytes: Buffer
   #position = 0
@@ -192,7 +192,7 @@ function decryptJksKey(encrypted: Buffer, password: string): Buffer {
   throw new KeyStoreError('needs another password for its private key')
 }
 
-/** Java encodes the password of a JKS file in UTF-16 with the most significant byte first. */
+/** Java encodes JKS passwords as UTF-16BE. */
 function utf16(text: string): Buffer {
   return Buffer.from(text, 'utf16le').swap16()
 }

@@ -49,7 +49,7 @@ function createRule(pattern: string, replacement: string, option: string): Rule 
   return (distinguishedName) => {
     const groups = expression.exec(distinguishedName)
     if (groups === null) return null
-    // A reference to a group that does not exist stays in the text, as in Kafka.
+    // As in Kafka, a reference to a missing capture group is kept as literal text.
     const name = replacement.replace(/\$(\d)/g, (reference, index) => groups[Number(index)] ?? reference)
     if (option === 'L') return name.toLowerCase()
     return option === 'U' ? name.toUpperCase() : name

@@ -20,7 +20,7 @@ const SALT_BYTES = 20
 const MAC_ITERATIONS = 10_000
 const SHA1_BYTES = 20
 
-/** The purpose of a key for the checksum (RFC 7292, appendix B.3). */
+/** Selects the MAC key in the key derivation (RFC 7292, appendix B.3). */
 const MAC_KEY_ID = 3
 
 /** Returns a trust store with one certificate, which is given in PEM format. */

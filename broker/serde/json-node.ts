@@ -1,6 +1,6 @@
 /**
- * Parses JSON for the encoders. Unlike `JSON.parse`, it keeps the digits of numbers, the order of keys, and the place of
- * each value.
+ * Parses JSON for the encoders. Unlike `JSON.parse`, it keeps the digits of numbers, the order of keys, and the
+ * position of each value.
  */
 import { PayloadError } from './payload-error.ts'
 
@@ -33,7 +33,7 @@ const SPACE = /[ \t\r\n]*/y
 const STRING = /"(?:[^"\\\u0000-\u001f]|\\(?:["\\/bfnrt]|u[0-9a-fA-F]{4}))*"/y
 const SCALAR = /(?:-?(?:0|[1-9]\d*)(?:\.\d+)?(?:[eE][+-]?\d+)?|true|false|null)(?![\w.+-])/y
 
-/** @throws PayloadError with the place of the first syntax error. */
+/** @throws PayloadError with the position of the first syntax error. */
 export function parseJsonNode(text: string): JsonNode {
   const parser = new Parser(text)
   const node = parser.readValue(0)
@@ -47,7 +47,8 @@ export function memberOf(node: JsonNode, key: string): JsonNode | undefined {
 }
 
 /**
- * Returns the place of a value for messages, for example `items[2].price`. Returns an empty text for the whole document.
+ * Returns the path of a value for messages, for example `items[2].price`. Returns an empty string for the whole
+ * document.
  */
 export function pathTo(root: JsonNode, { start, end }: Range): string {
   let path = ''
@@ -60,7 +61,10 @@ export function pathTo(root: JsonNode, { start, end }: Range): string {
   }
 }
 
-/** Returns the value at a path of keys and indexes. If a part of the path does not exist, returns the value before it. */
+/**
+ * Returns the value at a path of keys and indexes. If a part of the path does not exist, returns the deepest value that
+ * exists.
+ */
 export function nodeAt(root: JsonNode, path: readonly string[]): JsonNode {
   let node = root
   for (const step of path) {
@@ -144,7 +148,7 @@ class Parser {
     return entries
   }
 
-  /** Reads the parts between brackets, which are separated by commas. */
+  /** Reads a comma-separated list in brackets. */
   #readList(bracket: '}' | ']', readPart: () => void): void {
     this.#offset += 1
     this.#match(SPACE)

@@ -10,21 +10,26 @@ export interface SchemaText {
 }
 
 export interface SchemaCodec {
-  /** Converts the bytes after the frame. Numbers keep all digits. @throws PayloadError. */
+  /** Decodes the bytes after the magic byte and schema id. Numbers keep all digits. @throws PayloadError. */
   decode(bytes: Buffer): string
   /**
-   * Compiles a path of keys and indexes in the decoded text. The function returns the JSON text of this value, or null if
-   * the text does not have it. It is faster than `decode`, and fails for the same payloads. Some formats do not have this
-   * method. @throws PayloadError (the function).
+   * Compiles a path of keys and indexes in the decoded text. The function returns the JSON text of this value, or null
+   * if the text does not have it. It is faster than `decode`, and fails for the same payloads. Some formats do not have
+   * this method.
+   * @throws PayloadError from the returned function.
    */
   compileField?(path: readonly string[]): (bytes: Buffer) => string | null
-  /** Returns the bytes after the frame. @throws PayloadError with the place of the invalid value. */
+  /**
+   * Returns the payload without the magic byte and schema id.
+   * @throws PayloadError with the location of the invalid value.
+   */
   encode(text: string): Buffer
   /** Describes the JSON text, for editors. */
   describeText(): TextSchema
   /**
-   * Returns the names that the decoded text can contain, such as fields and enum symbols. Strings of the payload have the
-   * same ASCII characters in the text, except for escapes. Null if a schema does not allow this statement.
+   * Returns the names that the decoded text can contain, such as fields and enum symbols. All other strings appear
+   * literally in the payload (for ASCII characters, apart from JSON escapes). Returns null if the schema cannot
+   * guarantee this.
    */
   names(): readonly string[] | null
   /** The full names of the Protobuf messages in the schema. Empty for other formats. */
@@ -35,12 +40,12 @@ export interface SchemaCodec {
 
 export interface CodecOptions {
   /**
-   * The full name of the message for the encoder of a Protobuf schema. By default, the first message. Payloads contain
-   * the position of their message, so the decoder does not need it.
+   * The full name of the Protobuf message to encode. By default, the first message. Payloads contain the position of
+   * their message, so the decoder does not need it.
    */
   readonly message?: string | undefined
   /**
-   * The schema of the decoded text, if it is not the schema of the payload. Must have the same type. Shows how a consumer
+   * The reader schema, if it differs from the writer schema. Both must have the same schema type. Shows how a consumer
    * with this schema reads the payload.
    */
   readonly reader?: SchemaText

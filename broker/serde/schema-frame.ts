@@ -1,5 +1,5 @@
 /**
- * The start of a payload with a schema, as Confluent's serializers write it: the magic byte 0 and the id of the schema, or
+ * The frame is the prefix that Confluent's serializers add to a payload: the magic byte 0 and the id of the schema, or
  * the magic byte 1 and the GUID of the schema. The same bytes can be in a header instead.
  */
 
@@ -19,7 +19,7 @@ export const SCHEMA_HEADERS = { key: '__key_schema_id', value: '__value_schema_i
 export const SCHEMA_ID_BYTES = 5
 const GUID_FRAME_BYTES = 17
 
-/** Returns null if the bytes do not start with a frame. Ids start with 1. */
+/** Returns null if the bytes do not start with a frame. Ids start at 1. */
 export function readSchemaFrame(bytes: Buffer): SchemaFrame | null {
   if (bytes[0] === 0 && bytes.length >= SCHEMA_ID_BYTES) {
     const id = bytes.readInt32BE(1)

@@ -9,7 +9,7 @@ export interface ReferencedSchema {
   readonly text: string
 }
 
-/** A text that is not a schema of its type. The message names the place and the problem. */
+/** The schema text is invalid. The message describes the problem and its location. */
 export class InvalidSchemaError extends Error {
   override readonly name = 'InvalidSchemaError'
 }

@@ -1,4 +1,4 @@
-/** Digits that distinguish all 32-bit floating-point numbers. */
+/** The number of significant digits that identifies any 32-bit float. */
 const MAX_FLOAT_DIGITS = 9
 
 /** Returns the shortest text for a 32-bit number. `String` would return 0.10000000149011612 for 0.1. */

@@ -1,6 +1,6 @@
 /**
- * Describes the JSON text of a payload as a JSON schema (draft 7). Editors use it for completion, and `sampleText` creates
- * a first text from it.
+ * Describes the JSON text of a payload as a JSON schema (draft 7). Editors use it for completion, and `sampleText`
+ * creates a sample value from it.
  */
 import type { JsonValue } from './exact-json.ts'
 
@@ -8,7 +8,7 @@ export interface TextSchema {
   readonly $ref?: string
   readonly type?: string | readonly string[]
   readonly description?: string
-  /** For example `date-time` or `uuid`. Forms use it to offer a value. */
+  /** For example `date-time` or `uuid`. Forms use it to suggest a value. */
   readonly format?: string
   readonly enum?: readonly JsonValue[]
   readonly const?: JsonValue
@@ -34,14 +34,14 @@ export function definitionRef(name: string): string {
 /** Maximum number of levels in a sample. Recursive types end there. */
 const MAX_SAMPLE_DEPTH = 8
 
-/** Returns an example of a value, formatted with two spaces. */
+/** Returns an example of a value, indented with two spaces. */
 export function sampleText(schema: TextSchema): string {
   return JSON.stringify(sample(schema, { root: schema, open: [] }) ?? null, null, 2)
 }
 
 interface SampleScope {
   readonly root: TextSchema
-  /** The references that contain this value. */
+  /** The references that are being expanded. Used to detect recursion. */
   readonly open: readonly string[]
 }
 

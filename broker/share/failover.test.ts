@@ -85,8 +85,7 @@ describe('failover', () => {
     expect(errorNameOf(await member.acknowledge(acks))).toBe('NONE')
     await moveLeadershipFrom(1)
     const [, redeliveredRanges] = await acquireFromLeader('b', topicId)
-    // The delivery count of a record is stored with the acknowledgement. So the count of the other records
-    // starts again.
+    // Delivery counts are stored only on acknowledgement, so the counts of unacknowledged records restart.
     expect(redeliveredRanges).toEqual([
       [5, 7, 1],
       [10, 11, 1],

@@ -94,7 +94,7 @@ describe('in-flight records', () => {
     expect(inFlight.startOffset).toBe(10)
   })
 
-  it('are delivered in smaller groups after repeated failures, and separately in the last delivery', () => {
+  it('are delivered in smaller batches after repeated failures, and one by one on the last attempt', () => {
     const limitAfter = (deliveryCount: number) =>
       createInFlight(
         0,

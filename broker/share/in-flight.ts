@@ -171,7 +171,7 @@ export class InFlight {
     return this.#transitionOf(id)
   }
 
-  /** Releases all records of a member that has left. As in Kafka, the delivery counts. */
+  /** Releases all records of a member that has left. As in Kafka, this counts as a delivery attempt. */
   release(memberId: string): Transition {
     const id = this.#newTransition()
     for (const range of this.#ranges.slice()) {
@@ -373,7 +373,7 @@ export class InFlight {
     return low
   }
 
-  /** Moves `startOffset` after ranges that are acknowledged or archived. */
+  /** Advances `startOffset` past ranges that are acknowledged or archived. */
   #advanceStart(): void {
     let completeCount = 0
     for (const range of this.#ranges) {

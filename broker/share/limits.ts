@@ -1,4 +1,4 @@
-/** Limits and times of share groups that cannot be configured. */
+/** Fixed limits and timeouts for share groups. */
 import { MIB, MINUTE_MS, SECOND_MS } from '../base/units.ts'
 
 /** Maximum number of share partitions per broker. */
@@ -43,7 +43,7 @@ export const PERSIST_TIMEOUT_MS = 15 * SECOND_MS
 /** Maximum number of attempts to reach the share coordinator. */
 export const MAX_PERSIST_ATTEMPTS = 40
 
-/** Pause before the first retry. It doubles up to `MAX_PERSIST_BACKOFF_MS`. */
+/** Backoff before the first retry. It doubles up to `MAX_PERSIST_BACKOFF_MS`. */
 export const PERSIST_BACKOFF_MS = 20
 export const MAX_PERSIST_BACKOFF_MS = SECOND_MS
 
@@ -59,5 +59,5 @@ export const MAX_PERSIST_RANGES = 20_000
 /** Interval at which old records in `__share_group_state` are deleted. */
 export const PRUNE_INTERVAL_MS = 5 * MINUTE_MS
 
-/** Maximum number of old snapshots per interval that are written again. Earlier records can then be deleted. */
+/** Maximum number of old snapshots to rewrite per interval. Earlier records can then be deleted. */
 export const MAX_REWRITTEN_SNAPSHOTS = 1_000

@@ -4,7 +4,7 @@ import type { StateBatch } from './state-batches.ts'
 /** Delivery state of a record. */
 export type RecordState = 'available' | 'acquired' | 'acknowledged' | 'archived'
 
-/** Stored numbers of the states. Source: KIP-932, RecordState. */
+/** The numeric ids under which the states are stored. Source: KIP-932, RecordState. */
 export const RECORD_STATE_IDS = { available: 0, acquired: 1, acknowledged: 2, archived: 4 } as const
 
 /** A state change that the share coordinator is storing. */

@@ -56,7 +56,7 @@ export class ShareSessions {
   readonly #maxSessions: () => number
   readonly #onLost: (session: ShareSession) => void
 
-  /** @param onLost called when a session ends with its connection. */
+  /** @param onLost called when a session ends because its connection closed. */
   constructor(maxSessions: () => number, onLost: (session: ShareSession) => void) {
     this.#maxSessions = maxSessions
     this.#onLost = onLost

@@ -179,7 +179,7 @@ export class ShareStateClient implements ShareStateStore {
       })
       if (queue.isBusy) return
       queue.isBusy = true
-      // Waits for the end of the current task, so that requests of the same task are sent together.
+      // Waits for the end of the current tick, so that requests from the same tick are sent together.
       queueMicrotask(() => void this.#sendQueued(brokerId, rpc, { queue, queueKey }))
     })
   }

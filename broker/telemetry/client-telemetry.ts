@@ -143,7 +143,8 @@ export class ClientTelemetry {
   }
 
   /**
-   * Validates a push. @throws KafkaError INVALID_REQUEST if the id is missing or after the last push,
+   * Validates a push.
+   * @throws KafkaError INVALID_REQUEST if the id is missing or the client has already sent its terminating push,
    * UNKNOWN_SUBSCRIPTION_ID if the subscription has changed, THROTTLING_QUOTA_EXCEEDED, TELEMETRY_TOO_LARGE,
    * UNSUPPORTED_COMPRESSION_TYPE, INVALID_RECORD.
    */

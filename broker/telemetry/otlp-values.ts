@@ -10,8 +10,8 @@ const MAX_FIELDS = 50_000
 const METRIC_NAME = /^[\w.-]{1,200}$/
 
 /**
- * Returns the value of each metric. Of several points, for example one for each broker, it returns the largest gauge
- * or the total of the sums. Malformed parts are ignored, because Kafka also accepts them.
+ * Returns the value of each metric. If a metric has several data points, returns their maximum for a gauge and their
+ * total for a sum. Malformed parts are ignored, because Kafka also accepts them.
  */
 export function readOtlpValues(bytes: Buffer): ReadonlyMap<string, number> {
   const budget = { fields: MAX_FIELDS }

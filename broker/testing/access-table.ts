@@ -328,7 +328,7 @@ export function denialsIn(response: unknown): Set<ErrorName> {
   )
 }
 
-/** Finds the error codes in a response, except those for hidden configs. */
+/** Finds the error codes in a response, except those that only mean that topic configs were withheld. */
 function* codesIn(value: unknown, name = ''): Generator<number> {
   if (typeof value === 'number' && /errorCode$/i.test(name) && name !== 'topicConfigErrorCode') yield value
   if (typeof value !== 'object' || value === null || Buffer.isBuffer(value)) return

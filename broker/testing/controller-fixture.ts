@@ -1,4 +1,4 @@
-/** A controller with a disk in memory and a manual clock. */
+/** A controller with an in-memory disk and a manual clock. */
 
 import { unreachable } from '../base/assert.ts'
 import { ManualClock } from '../base/clock.ts'

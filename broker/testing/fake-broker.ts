@@ -1,5 +1,5 @@
 /**
- * Scripted brokers on a network in memory, for client tests. Frames and codecs are real. The tests define the
+ * Scripted brokers on an in-memory network, for client tests. Frames and codecs are real. The tests define the
  * responses.
  */
 import { assert } from '../base/assert.ts'

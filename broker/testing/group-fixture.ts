@@ -1,6 +1,6 @@
 /**
- * A group coordinator with real replicas, a disk in memory and a manual clock. Requests go through the real
- * handlers and codecs. `settle` waits for pending promises.
+ * A group coordinator with real replicas, an in-memory disk and a manual clock. Requests go through the real handlers
+ * and codecs. `settle` waits for pending promises.
  */
 
 import { assert } from '../base/assert.ts'

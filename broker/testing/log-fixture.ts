@@ -13,7 +13,7 @@ export const TEST_TOPIC_ID = 'AAAAAAAAAAAAAAAAAAAAAA'
 /** Directory of the test log. */
 export const TEST_LOG_DIRECTORY = '/data/orders-0'
 
-/** Opens a log with a disk in memory. Open it again with the same disk to simulate a restart. */
+/** Opens a log with an in-memory disk. Open it again with the same disk to simulate a restart. */
 export function openTestLog(
   options: {
     readonly disk?: MemoryDisk

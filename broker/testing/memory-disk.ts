@@ -2,12 +2,12 @@ import { type Disk, DiskError, type DiskFile, type DiskSpace } from '../base/dis
 import type { Random } from '../base/random.ts'
 
 /**
- * A disk in memory that can simulate a full disk, a process that is killed during a write, and failed reads. Written
+ * An in-memory disk that can simulate a full disk, a process that is killed during a write, and failed reads. Written
  * bytes remain after the process is killed, as in the page cache.
  *
  * After a power failure, bytes at the end of a file that were not synced may be missing or zero, as in a journalling
- * file system. Files that were created, renamed or deleted after the last sync of any file may be reverted, the
- * latest change first. Directories are durable immediately.
+ * file system. Files that were created, renamed or deleted after the last sync of any file may be reverted, the latest
+ * change first. Directories are durable immediately.
  */
 export class MemoryDisk implements Disk {
   readonly #files = new Map<string, Content>()
@@ -189,7 +189,7 @@ export class MemoryDisk implements Disk {
     throw new DiskError('DISK_FULL', path, 'no space left')
   }
 
-  /** Records how to revert a change of names. */
+  /** Records how to revert the creation, renaming or deletion of a file. */
   #change(path: string, names: readonly string[]): void {
     if (this.changesUntilKill <= 0) {
       this.#isKilled = true

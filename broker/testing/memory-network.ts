@@ -1,6 +1,6 @@
 /**
- * A network in memory. Bytes arrive in the next microtask, ordered and lossless as with TCP. When the reader
- * pauses, the writer's queue grows.
+ * An in-memory network. Bytes arrive in the next microtask, ordered and lossless as with TCP. When the reader pauses,
+ * the writer's queue grows.
  */
 import { unreachable } from '../base/assert.ts'
 import {

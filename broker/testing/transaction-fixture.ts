@@ -100,7 +100,7 @@ export async function init(
   return answer
 }
 
-/** Sends AddPartitionsToTxn in the form of version 1 clients. */
+/** Sends AddPartitionsToTxn as clients with transaction version 1 do. */
 export async function add(fixture: ClusterFixture, producer: Producer, topic = 'orders'): Promise<string> {
   let name = ''
   await fixture.until(async () => {

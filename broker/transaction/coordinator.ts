@@ -48,7 +48,7 @@ const MAX_EARLIER_CHANGES = 100
 /** Maximum time to wait until the in-sync replicas have stored a change. */
 const COMMIT_TIMEOUT_MS = 5_000
 
-/** Pause before the coordinator stores the end of a transaction again. */
+/** Backoff before the coordinator retries storing a completed transaction. */
 const STORE_RETRY_MS = 100
 
 /** Settings of the transaction coordinator. */
@@ -69,7 +69,7 @@ export interface TransactionCoordinatorOptions {
   readonly replicas: CoordinatorReplicas
   readonly markers: TransactionMarkers
   readonly logger: Logger
-  /** Partitions of `__transaction_state`, or 0 before it exists. */
+  /** Returns the partition of `__transaction_state` that stores a transactional id. */
   readonly partitionOf: (transactionalId: string) => number
   readonly settings: () => TransactionCoordinatorSettings
   readonly nextProducerId: () => Promise<number>
@@ -264,7 +264,7 @@ export class TransactionCoordinator implements LeadershipListener {
     return this.#shards.require(transactionalId)
   }
 
-  /** The transaction of a producer that can continue it. @throws KafkaError. */
+  /** Returns the producer's transaction, after checking that the producer may continue it. @throws KafkaError. */
   #requireTransaction(
     shard: TransactionShard,
     transactionalId: string,

@@ -23,7 +23,7 @@ export interface NextIdentity {
 }
 
 /**
- * Decides an EndTxn request. Returns `ended` if the request repeats a completed request.
+ * Decides how to handle an EndTxn request. Returns `ended` if the request repeats a completed request.
  * @throws KafkaError CONCURRENT_TRANSACTIONS while a change is in progress or markers are being written,
  * INVALID_PRODUCER_ID_MAPPING, PRODUCER_FENCED, INVALID_TXN_STATE.
  */

@@ -13,7 +13,7 @@ import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
 import type { ErrorName } from '../wire/schema/errors.ts'
 import type { TransactionPartitions } from './transaction.ts'
 
-/** Pause before failed markers are sent again. */
+/** Backoff before failed markers are sent again. */
 const RETRY_DELAY_MS = 100
 
 /** Timeout of a WriteTxnMarkers request, which includes replication. */
@@ -22,7 +22,7 @@ const RESPONSE_TIMEOUT_MS = 30 * SECOND_MS
 /** First version with the transaction version (KIP-1228). */
 const MARKERS_VERSION = 2
 
-/** Markers in one request. */
+/** Maximum number of markers per request. */
 const MAX_MARKERS_PER_REQUEST = 500
 
 /** The end of one transaction. */
@@ -55,7 +55,7 @@ const FINAL: ReadonlySet<ErrorName> = new Set([
   'TRANSACTION_COORDINATOR_FENCED',
 ])
 
-/** Dependencies of the markers. */
+/** Dependencies of `TransactionMarkers`. */
 export interface TransactionMarkersOptions {
   readonly clock: Clock
   readonly logger: Logger
@@ -112,7 +112,7 @@ export class TransactionMarkers {
       this.#queues.set(leaderId, queue)
       if (this.#sending.has(leaderId)) return
       this.#sending.add(leaderId)
-      // Waits until the current task has ended, so that one request contains all partitions of a transaction.
+      // Waits until the current tick has ended, so that one request contains all partitions of a transaction.
       Promise.resolve()
         .then(() => this.#sendQueued(leaderId))
         .catch(this.#options.onFatal)

@@ -1,5 +1,5 @@
 /**
- * Keeps the requests of a connection in order. If a request must wait before its append, later requests wait too.
+ * Keeps the requests on a connection in order. If a request must wait before its append, later requests wait too.
  * Otherwise, requests run synchronously. `MAX_IN_FLIGHT_REQUESTS` limits the waiting requests of a connection.
  */
 export class RequestOrder {

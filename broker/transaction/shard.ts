@@ -62,7 +62,8 @@ export class TransactionShard implements CoordinatorShard {
 
   /**
    * Stores a change; resolves when it is committed. Rejects with KafkaError: CONCURRENT_TRANSACTIONS when another
-   * change of the transactional id is in progress or the transaction is no longer `before`, or the error of the append.
+   * change of the transactional id is in progress or the transaction no longer equals `before`, or the error of the
+   * append.
    */
   async store(
     transactionalId: string,

@@ -120,7 +120,7 @@ export function hasPartitions(transaction: Transaction, requestedPartitions: Tra
 export interface TransactionEnd {
   readonly isCommit: boolean
   /**
-   * Transaction version of the client, or of the cluster if the coordinator ends the transaction. With 2, the
+   * Transaction version of the client, or of the cluster if the coordinator ends the transaction. With version 2, the
    * epoch increases (KIP-890).
    */
   readonly clientVersion: number

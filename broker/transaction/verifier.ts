@@ -29,11 +29,11 @@ const MAX_WAITING = 10_000
 /** Maximum number of transactions in one request. */
 const MAX_TRANSACTIONS_PER_REQUEST = 500
 
-/** Pause before the first retry. It doubles up to the configured maximum. */
+/** Backoff before the first retry. It doubles up to the configured maximum. */
 const FIRST_RETRY_MS = 2
 
 /**
- * Errors that usually end within milliseconds: the previous transaction is still ending, or the coordinator does not
+ * Errors that usually clear within milliseconds: the previous transaction is still ending, or the coordinator does not
  * know a new topic yet.
  */
 const RETRIED_ERRORS: ReadonlySet<ErrorName> = new Set([
@@ -62,8 +62,8 @@ export interface VerificationRequest {
 }
 
 /**
- * The result for a partition: the guard for the append, null if no verification is needed, or the error for
- * the client.
+ * The result for a partition: the verification guard for the append, null if no verification is needed, or the error
+ * for the client.
  */
 export type VerificationResult = VerificationGuard | null | KafkaError
 
@@ -137,7 +137,7 @@ export class TransactionVerifier {
     return results
   }
 
-  /** Sends the candidates that have a guard to the coordinator. */
+  /** Sends the partitions that need verification to the coordinator. */
   async #verifyGuarded(
     request: VerificationRequest,
     results: readonly VerificationResult[],

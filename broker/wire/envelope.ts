@@ -1,6 +1,6 @@
 /**
- * Creates and reads Envelope requests, with which a broker forwards a request in the name of a client. Requests that
- * do not depend on the client are forwarded without an Envelope.
+ * Creates and reads Envelope requests, with which a broker forwards a request on behalf of a client. Requests that do
+ * not depend on the client are forwarded without an Envelope.
  */
 import type { AnyApiCodec, ApiCodec } from './codec.ts'
 import { defaultPrincipalData } from './generated/default-principal-data.ts'

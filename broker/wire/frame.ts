@@ -99,7 +99,7 @@ export class FrameAssembler {
     }
   }
 
-  /** Collects a length prefix that several chunks contain. */
+  /** Collects a length prefix that is split across chunks. */
   #readPrefix(chunk: Buffer, start: number, onFrame: OnFrame): number {
     const copiedBytes = chunk.copy(this.#prefix, this.#prefixBytes, start)
     this.#prefixBytes += copiedBytes

@@ -58,7 +58,7 @@ export class RecordView {
   /** Position after the record. */
   end = 0
 
-  /** Selects the record of another view. */
+  /** Points this view at the same record as another view. */
   copyFrom(view: RecordView): void {
     this.bytes = view.bytes
     this.offset = view.offset
@@ -132,7 +132,7 @@ export function readRecord(cursor: RecordCursor, context: RecordContext, view: R
   const start = cursor.position
   const end = start + length
   if (length <= 0 || end > cursor.limit) throw corruptRecord(`the record length ${length} is not valid`)
-  cursor.skip(1) // The attributes of a record have no meaning.
+  cursor.skip(1) // The record attributes are unused.
   const timestampDelta = cursor.readVarlong()
   const offsetDelta = cursor.readVarint()
   const keyLength = cursor.readVarint()
@@ -181,7 +181,7 @@ export class RecordCursor {
   /** Reads a zigzag int64 with at most ten bytes. */
   readVarlong(): Int64 {
     const first = this.#byte()
-    if (first < 0x80) return (first >>> 1) ^ -(first & 1) // most values, without floating-point numbers
+    if (first < 0x80) return (first >>> 1) ^ -(first & 1) // fast path with integer arithmetic
     let zigzagValue = first & 0x7f
     for (let index = 1, scale = 128; index < MAX_EXACT_VARLONG_BYTES; index += 1, scale *= 128) {
       const byte = this.#byte()

@@ -163,7 +163,7 @@ function signalGroup(child: ChildProcess, signal: NodeJS.Signals): void {
   }
 }
 
-/** Returns the reason of a failure: `FAILED: reason` from a test program, or `--- FAIL: name` from a Go test. */
+/** Returns the reason for a failure: `FAILED: reason` from a test program, or `--- FAIL: name` from a Go test. */
 function reasonIn(output: string): string | null {
   const lines = output.split('\n').filter((line) => line.trim() !== '')
   const failureLine = lines.find((line) => line.startsWith('FAILED: '))

@@ -171,7 +171,7 @@ async function mirror(run: Run): Promise<void> {
   })
 }
 
-/** Waits until `isDone` returns true. The time limit of the program ends the wait. */
+/** Waits until `isDone` returns true, or until the test program times out. */
 async function waitWhileRunning(
   command: StartedCommand,
   isDone: () => boolean | Promise<boolean>,

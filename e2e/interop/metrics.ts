@@ -140,7 +140,7 @@ async function queryPrometheus(run: Run): Promise<void> {
     for (const query of open) {
       const body = await fetch(`http://${address}/api/v1/query?query=${encodeURIComponent(query)}`)
         .then((response) => response.json())
-        .catch(() => null) // Prometheus may still start
+        .catch(() => null) // Prometheus may still be starting
       if (QueryResult.safeParse(body).data?.data.result.length) open.delete(query)
     }
   }

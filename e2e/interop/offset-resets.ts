@@ -1,6 +1,6 @@
 /**
- * Compares the offsets that Loupe plans for a reset with the offsets that Kafka's tool plans, on Loupe's
- * cluster and on Apache Kafka.
+ * Checks that Loupe and Kafka's CLI calculate the same offsets for a reset. Runs against Loupe's cluster and Apache
+ * Kafka.
  */
 import fs from 'node:fs'
 import path from 'node:path'
@@ -24,7 +24,7 @@ const FIRST_MS = 1_700_000_000_000
 const RECORDS = 20
 const COMMITTED = 8
 
-/** Every strategy of `kafka-share-groups --reset-offsets`, also with times after the last record. */
+/** Every strategy of `kafka-share-groups --reset-offsets`, including times after the last record. */
 const SHARE_STRATEGIES: readonly ResetStrategy[] = [
   { type: 'earliest' },
   { type: 'latest' },
@@ -75,7 +75,7 @@ async function compareAll(run: Run): Promise<void> {
       { signal: new AbortController().signal },
     )
     if (!command?.startsWith(`${tool}.sh `)) throw new CheckFailure(`${tool} is missing in ${command}`)
-    // The arguments of the command that the page shows, without the address and with a dry run.
+    // Uses the command that the UI shows, as a dry run and without its bootstrap address.
     const text = command.replace(/^\S+ --bootstrap-server \S+/, '').replace('--execute', '--dry-run')
     const planned = partitions.map(({ partition, newOffset }) => `${TOPIC} ${partition} ${newOffset}`)
     expectEqual(text, newOffsetsIn(await runTool(run, tool, text), groupId), planned)
@@ -91,7 +91,7 @@ async function compareAll(run: Run): Promise<void> {
   }
 }
 
-/** Two partitions with deleted records at the start, and a group in the middle. */
+/** Creates two partitions whose first records are deleted, and a group with offsets in the middle of each. */
 async function prepare(client: KafkaClient): Promise<void> {
   const configs = new Map([['retention.ms', '-1']]) // the records are old
   await client.admin.createTopics([{ name: TOPIC, partitionCount: 2, replicationFactor: 1, configs }])
@@ -118,7 +118,7 @@ async function createShareGroup(run: Run): Promise<void> {
   await runTool(run, 'kafka-console-share-consumer', options)
 }
 
-/** The lines of the tool as `topic partition offset`, by partition. */
+/** Parses the tool's output into `topic partition offset` lines, sorted by partition. */
 function newOffsetsIn(output: string, groupId: string): readonly string[] {
   return output
     .split('\n')

@@ -10,7 +10,7 @@ import type { Program } from './program.ts'
 import { CACHE } from './toolchains.ts'
 
 export interface Outcome {
-  /** The reason of the failure, or null if the program passed. */
+  /** The reason for the failure, or null if the program passed. */
   readonly failure: string | null
   readonly durationMs: number
   /** Path of the output of the program and the warnings of the brokers. Only kept after a failure. */

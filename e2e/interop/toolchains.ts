@@ -163,7 +163,7 @@ export function versionOf(name: ToolchainName, packageName: string): string {
 
 /** Returns the command for a Java test program or a class in the jars. */
 export function javaCommand(mainClass: string, args: readonly string[]): Pick<Command, 'file' | 'args'> {
-  // The first compiler is sufficient, because the programs are short.
+  // The programs are short-lived, so the JVM's C1 compiler is enough.
   const options = ['-XX:TieredStopAtLevel=1', '-XX:+UseSerialGC', '-Xmx1g']
   return { file: 'java', args: [...options, '-cp', JAVA_CLASS_PATH, mainClass, ...args] }
 }

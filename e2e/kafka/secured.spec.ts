@@ -1,4 +1,7 @@
-/** Each type of connection to a secured Apache Kafka, from the pasted settings to a record. `npm run interop` starts the cluster. */
+/**
+ * Tests each authentication method against a secured Apache Kafka: pastes the client settings, connects and reads a
+ * record. `npm run interop` starts the cluster.
+ */
 import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures.ts'
 import { saveScreenshot } from '../screens/screenshot.ts'
@@ -17,7 +20,7 @@ async function paste(page: Page, properties: string) {
   return page.getByRole('region', { name: 'Connection test' })
 }
 
-test('explains wrong settings', async ({ loupe: { page } }) => {
+test('reports invalid settings', async ({ loupe: { page } }) => {
   test.slow()
   await waitForLocalCluster(page)
   for (const [type, change, advice] of [

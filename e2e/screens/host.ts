@@ -1,4 +1,4 @@
-/** Calls to the services as a page makes them, without the dialogs of the page. */
+/** Calls the back-end services directly, bypassing the UI and its confirmation dialogs. */
 import type { Page } from '@playwright/test'
 
 export interface HostCall {
@@ -7,7 +7,7 @@ export interface HostCall {
   readonly input: unknown
 }
 
-/** Calls a method of the contract over a separate connection. Returns the code of the error, or null. */
+/** Calls a back-end method over a separate connection. Returns the error code, or null. */
 export function callHost(page: Page, call: HostCall): Promise<string | null> {
   return page.evaluate(
     (message) =>

@@ -23,7 +23,7 @@ export interface NewTopic {
   readonly partitionCount?: number
   readonly replicationFactor?: number
   readonly configs?: ReadonlyMap<string, string>
-  /** Values of the records, distributed over the partitions in turn. */
+  /** Values of the records, distributed over the partitions round-robin. */
   readonly values: readonly Buffer[]
 }
 

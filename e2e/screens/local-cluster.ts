@@ -1,4 +1,4 @@
-/** Actions on the page of the local cluster. */
+/** Actions on the Local cluster page. */
 import type { Page } from '@playwright/test'
 
 /** The row of a node, for example `Broker 2` or `Controller 101`. */

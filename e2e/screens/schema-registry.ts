@@ -4,7 +4,7 @@ import { encodeChange } from '#broker/registry/registry-record'
 import { withKafkaClient } from './kafka-client.ts'
 import { goTo } from './shell.ts'
 
-/** Reads the URL on the page of the local cluster. */
+/** Reads the URL on the Local cluster page. */
 export async function registryUrlOf(page: Page): Promise<string> {
   await goTo(page, 'Local cluster')
   await page.getByRole('button', { name: 'Connect', exact: true }).click()
@@ -39,7 +39,7 @@ export async function registerSchema(url: string, subject: string, schema: NewSc
 }
 
 /**
- * Writes subjects directly to the topic of the registry, which is faster than requests. The registry does not check these
+ * Writes subjects directly to the registry's topic, which is faster than requests. The registry does not check these
  * schemas. The topic must exist.
  */
 export async function writeSubjects(

@@ -1,4 +1,4 @@
-/** The messages page with records, conditions and ranges that are difficult, and with a topic or broker that is lost. */
+/** Tests the messages page with unusual records, conditions and ranges, a deleted topic and a failed broker. */
 import type { Page } from '@playwright/test'
 import { scaledMs } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
@@ -84,7 +84,7 @@ test('stops a JavaScript condition that never ends, and keeps the records', asyn
   await expect(problem).toBeHidden()
 })
 
-test('a live tail names the partition of a lost broker, and continues afterwards', async ({
+test('the live tail reports a partition whose broker is down, and resumes when the broker is back', async ({
   loupe: { page },
 }) => {
   await goTo(page, 'Local cluster')

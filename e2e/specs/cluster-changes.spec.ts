@@ -1,6 +1,6 @@
 /**
- * Changes of the local cluster on its page: adding and removing a broker, cutting a broker off, and a slow
- * disk. The quorum page shows the brokers as observers. Set LOUPE_SCREENSHOTS to take screenshots.
+ * Tests the Local cluster page: adding, removing and isolating a broker, and slowing down a disk. The quorum page shows
+ * the brokers as observers. Set LOUPE_SCREENSHOTS to take screenshots.
  */
 
 import { scaledMs } from '#broker/testing/time-limits'
@@ -27,7 +27,7 @@ test('adds a broker and shows it as an observer of the quorum', async ({ loupe: 
   await goTo(page, 'Local cluster')
 })
 
-test('cuts a broker off and restores the network', async ({ loupe: { page } }) => {
+test('isolates a broker and restores the network', async ({ loupe: { page } }) => {
   await selectAction(page, 'Broker 2', 'Cut off…')
   await saveScreenshot(page, 'cut-off')
   await page.getByRole('button', { name: 'Cut off', exact: true }).click()

@@ -31,7 +31,7 @@ test('opens a topic of another cluster with the command palette', async ({ loupe
   await expect(page.getByRole('heading', { name: 'payments' })).toBeVisible()
 })
 
-test('runs an action for an object that the user selects in the command palette', async ({
+test('runs an action on a resource that the user selects in the command palette', async ({
   loupe: { page },
 }) => {
   await page.keyboard.press('ControlOrMeta+k')
@@ -60,7 +60,7 @@ test('restarts a broker from the command palette', async ({ loupe: { page } }) =
   await expect(nodeRow(page, 'Broker 2')).toContainText('Running')
 })
 
-test('deletes a production topic only after its name was typed, also with a direct call', async ({
+test('requires the typed name to delete a production topic, even in a direct service call', async ({
   loupe: { page },
 }) => {
   await page.getByRole('button', { name: /^Connection:/ }).click()
@@ -82,7 +82,7 @@ test('deletes a production topic only after its name was typed, also with a dire
   const row = page.getByRole('row', { name: /orders.dead-letters/ })
   await expect(row).toBeVisible()
   expect(await callHost(page, deletion('orders.dead-letters'))).toBeNull()
-  await page.reload() // in Electron, a direct call replaces the connection of the page
+  await page.reload() // in Electron, a direct call disconnects the UI
   await expect(page.getByRole('row', { name: /customers/ })).toBeVisible()
   await expect(row).toBeHidden()
 })
@@ -93,7 +93,7 @@ test('restores the tabs and the open page of each connection after a restart', a
   await goTo(loupe.page, 'Brokers')
   await goTo(loupe.page, 'Topics')
   await expect(loupe.page.getByRole('grid', { name: 'Topics' })).toContainText('customers')
-  // The page saves its state a moment after a change.
+  // The UI saves its state a moment after a change.
   await expect.poll(() => savedAddress(loupe.dataDirectory)).toMatch(/\/topics$/)
   const { page, pageErrors } = await loupe.restart()
   await expect(page.getByRole('button', { name: 'Connection: Shop staging' })).toBeVisible()
@@ -103,7 +103,7 @@ test('restores the tabs and the open page of each connection after a restart', a
   expect(pageErrors).toEqual([])
 })
 
-/** Returns the last address that the host has written to disk. */
+/** Returns the last route that the back end has saved to disk. */
 function savedAddress(dataDirectory: string): string {
   const folder = path.join(dataDirectory, 'workspace')
   const saved = fs

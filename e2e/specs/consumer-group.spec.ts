@@ -1,4 +1,4 @@
-/** A group of the consumer protocol during a rebalance: the current and the target assignment of its members. */
+/** A group using the consumer protocol during a rebalance: the current and the target assignment of its members. */
 import { consumerGroupHeartbeat } from '#broker/wire/generated/consumer-group-heartbeat'
 import { expect, test } from '../fixtures.ts'
 import { waitForDemoTopic } from '../screens/demo-topic.ts'

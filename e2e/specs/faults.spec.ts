@@ -1,6 +1,6 @@
 /**
- * The pages during faults of the local cluster: a killed, cut off or frozen broker, and a stopped controller.
- * Set LOUPE_SCREENSHOTS to take screenshots.
+ * Tests the UI during faults in the local cluster: a killed, isolated or frozen broker, and a stopped controller. Set
+ * LOUPE_SCREENSHOTS to take screenshots.
  */
 import { scaledMs } from '#broker/testing/time-limits'
 import { expect, test } from '../fixtures.ts'
@@ -14,9 +14,7 @@ const SHORT_TIMEOUT = { timeout: scaledMs(3_000) }
 
 test.describe.configure({ mode: 'serial', timeout: scaledMs(60_000) })
 
-test('shows a broker that is cut off as fenced, and does not count its leaders', async ({
-  loupe: { page },
-}) => {
+test('shows an isolated broker as fenced, and does not count it as a leader', async ({ loupe: { page } }) => {
   await waitForLocalCluster(page)
   await expect(nodeRow(page, 'Broker 3').getByText('Running')).toBeVisible({ timeout: scaledMs(30_000) })
   await selectAction(page, 'Broker 3', 'Cut off…')

@@ -1,5 +1,5 @@
 /**
- * A killed broker: the page of the local cluster explains which partitions lost their leader, and for how long. Set
+ * A killed broker: the Local cluster page explains which partitions lost their leader, and for how long. Set
  * LOUPE_SCREENSHOTS to take screenshots.
  */
 import { scaledMs } from '#broker/testing/time-limits'
@@ -13,7 +13,7 @@ test.describe.configure({ mode: 'serial', timeout: scaledMs(60_000) })
 
 const SENTENCE = /^\d+ partitions lost their leader; the longest gap was [\d.]+ m?s$/
 
-test('opens the events after a kill, with the lost leaders and the longest gap', async ({
+test('shows the events after a kill, including lost leaders and the longest time without a leader', async ({
   loupe: { page },
 }) => {
   await waitForLocalCluster(page)
@@ -34,7 +34,7 @@ test('opens the events after a kill, with the lost leaders and the longest gap',
   await expectAccessible(page)
 })
 
-test('opens a moment to its partitions', async ({ loupe: { page } }) => {
+test('expands an event to show the affected partitions', async ({ loupe: { page } }) => {
   const moments = page.getByRole('list', { name: 'Events of the failure' })
   await expect(moments).toContainText('Broker 3 killed')
   await moments

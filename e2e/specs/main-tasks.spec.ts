@@ -121,7 +121,7 @@ test('shows how the lag of the slow group changes', async ({ loupe }) => {
   await expect.poll(() => lag.textContent(), { timeout: scaledMs(30_000) }).not.toBe(before)
 })
 
-test('opens the offset reset at a time in the history of a group, with the keyboard', async ({ loupe }) => {
+test('opens the offset reset from a point in the lag history, using the keyboard', async ({ loupe }) => {
   const { page } = loupe
   await goToAddress(page, '#/c/local/groups/click-analytics')
   // The history appears with the first sample.

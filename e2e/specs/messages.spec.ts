@@ -74,7 +74,7 @@ test('keeps the loaded records while another tab is open, and the filter after a
   await expect(gridOf(page).locator('mark').first()).toHaveText('c-')
 })
 
-test('keeps a typed text after a change of the tab and after a reload', async ({ loupe }) => {
+test('keeps unsubmitted filter text after switching tabs or reloading', async ({ loupe }) => {
   const { page } = loupe
   await filterOf(page).fill('not searched yet')
   await goTo(page, 'Consumer groups')
@@ -244,7 +244,7 @@ test('shows only one panel below the records in a small window', async ({ loupe 
   await expect(panel).toBeHidden()
 })
 
-test('decodes keys with the selected format, also after a reload', async ({ loupe }) => {
+test('decodes keys with the selected format, even after a reload', async ({ loupe }) => {
   const { page } = loupe
   await goToAddress(page, '#/c/local/topics/customers')
   const grid = gridOf(page, 'customers')

@@ -1,4 +1,4 @@
-/** Resetting the offsets of groups, checked with the committed offsets in the cluster. */
+/** Tests offset resets, and verifies the committed offsets in the cluster. */
 import type { Page } from '@playwright/test'
 import { KafkaClient, systemRuntime } from '#broker'
 import { expect, type LoupeApp, test } from '../fixtures.ts'
@@ -18,7 +18,7 @@ let client: KafkaClient | null = null
 
 test.afterAll(() => client?.close())
 
-/** Creates the topic with its records in the first test. */
+/** Returns a Kafka client. The first call also creates the topic and its records. */
 async function clientOf({ page }: LoupeApp): Promise<KafkaClient> {
   if (client !== null) return client
   await waitForLocalCluster(page)
@@ -106,7 +106,7 @@ test('changes only the selected partitions, and undo restores offsets and metada
   expect(await committedOf(kafka, 'audit')).toEqual(['10 checkpoint 0', '10 checkpoint 1', '10 checkpoint 2'])
 })
 
-test('names positions outside the log, and uses the nearest offset', async ({ loupe }) => {
+test('reports positions outside the log, and uses the nearest offset', async ({ loupe }) => {
   const { page } = loupe
   await commit(await clientOf(loupe), 'limits', 10)
   await openReset(page, 'limits')

@@ -36,7 +36,7 @@ test('explains why the brokers do not respond', async ({ loupe: { page } }) => {
   await dialog.getByRole('button', { name: 'Close' }).last().click()
 })
 
-test('shows no state as good while the cluster does not respond', async ({ loupe: { page } }) => {
+test('shows nothing as healthy while the cluster is unreachable', async ({ loupe: { page } }) => {
   await goTo(page, 'Topics')
   const topics = page.getByRole('grid', { name: 'Topics' })
   await expect(topics.getByTitle('Last known: Healthy').first()).toBeVisible()

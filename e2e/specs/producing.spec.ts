@@ -124,7 +124,7 @@ test('“Edit as new” sends the same bytes', async ({ loupe }) => {
   expect(await readStored(page, [0, 1])).toEqual([original, original])
 })
 
-test('a null key, an empty key and a text are different', async ({ loupe }) => {
+test('distinguishes a null key, an empty key and a text key', async ({ loupe }) => {
   const { page } = loupe
   await goToAddress(page, `#/c/local/topics/${COPY_TOPIC}?tab=messages&produce=true`)
   const modes = panelOf(page).getByRole('radiogroup', { name: 'Key is' })

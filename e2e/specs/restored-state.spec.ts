@@ -1,4 +1,4 @@
-/** The state that the page keeps after a change of the tab, and after a restart with another port. */
+/** Tests that UI state survives a tab switch, and a restart on another port. */
 import fs from 'node:fs'
 import path from 'node:path'
 import { expect, test } from '../fixtures.ts'
@@ -23,7 +23,7 @@ test('keeps the open tabs, the selected topics and the collapsed side bar after 
   loupe,
 }) => {
   await loupe.page.getByRole('button', { name: 'Collapse side bar' }).click()
-  // The browser may drop the messages of the last milliseconds before a page closes.
+  // The browser may drop messages that are sent just before the page closes.
   await expect.poll(() => storedText(loupe.dataDirectory)).toContain('nav.folded')
   await expect.poll(() => storedText(loupe.dataDirectory)).toContain('customers')
   const { page } = await loupe.restart()
@@ -34,7 +34,7 @@ test('keeps the open tabs, the selected topics and the collapsed side bar after 
   await expect(page.getByText('1 topic selected')).toBeVisible()
 })
 
-/** Returns the stored state of the page as text. */
+/** Returns the stored UI state as text. */
 function storedText(dataDirectory: string): string {
   const folder = path.join(dataDirectory, 'workspace')
   const files = fs.readdirSync(folder).filter((name) => name.endsWith('.json'))

@@ -1,4 +1,4 @@
-/** Produces with the form of a schema, and reads and writes Protobuf without a registry. */
+/** Produces with the schema-based form, and reads and writes Protobuf without a registry. */
 import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
@@ -55,7 +55,7 @@ test('produces logical types and unions with the form', async ({ loupe: { page }
   await expect(grid).not.toContainText(/00000000-0000|2026-01-01T00:00:00/)
 })
 
-test('decodes and produces Protobuf with the files of the user', async ({ loupe: { page } }) => {
+test('decodes and produces Protobuf with user-supplied .proto files', async ({ loupe: { page } }) => {
   const values = [Buffer.from([0x0a, 6, 0x0a, 4, ...Buffer.from('Oslo')]), Buffer.from([0x0a, 0xff])]
   await withKafkaClient(bootstrap, (client) => createTopic(client, { name: 'trips', values }))
   await goToAddress(page, '#/c/local/topics/trips?tab=messages')

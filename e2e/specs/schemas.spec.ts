@@ -112,7 +112,7 @@ test('corrects a draft, keeps it after a reload, and registers it', async ({ lou
   await expectAccessible(page)
 })
 
-test('starts a schema from the records of a topic', async ({ loupe: { page } }) => {
+test('infers a schema from the records of a topic', async ({ loupe: { page } }) => {
   const order = Buffer.from('{"orderId":7,"city":"Oslo"}')
   await withKafkaClient(bootstrap, (client) => createTopic(client, { name: 'parcels', values: [order] }))
   await goToAddress(page, '#/c/local/schemas?dialog=create')

@@ -169,7 +169,7 @@ test('imports a connection, duplicates it and exports both', async ({ loupe: { p
   await page.keyboard.press('Escape')
 })
 
-test('shows what a restricted user may see, and names the missing operations', async ({
+test('shows what a restricted user may see, and names the missing permissions', async ({
   loupe: { page },
 }) => {
   await page.getByRole('button', { name: /^Connection:/ }).click()
@@ -195,9 +195,7 @@ test('shows what a restricted user may see, and names the missing operations', a
   await goTo(page, 'Settings')
 })
 
-test('keeps secrets out of the files and the page', async ({
-  loupe: { page, dataDirectory, pageErrors },
-}) => {
+test('keeps secrets out of the files and the UI', async ({ loupe: { page, dataDirectory, pageErrors } }) => {
   const files = fs
     .readdirSync(dataDirectory, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())

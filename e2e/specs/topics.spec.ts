@@ -60,7 +60,7 @@ test('stages the same config for several topics', async ({ loupe: { page } }) =>
   await expect(page.getByText('2 topics selected')).toBeHidden()
 })
 
-test('keeps scroll positions after a change of tab and after a reload', async ({ loupe: { page } }) => {
+test('keeps scroll positions after switching tabs or reloading', async ({ loupe: { page } }) => {
   await goToAddress(page, '#/c/local/topics/orders?tab=configuration')
   const configs = page.getByRole('group', { name: 'Configs of topic orders' })
   const scrollTop = () => configs.evaluate((element) => element.scrollTop)

@@ -1,4 +1,4 @@
-/** Quirks 11 to 21; `quirks.test.ts` contains quirks 1 to 10. */
+/** Protocol details that clients depend on (quirks), numbers 11 to 21; `quirks.test.ts` contains quirks 1 to 10. */
 import { afterEach, beforeEach, describe, expect, it } from 'vitest'
 import { KafkaClient, systemRuntime } from '#broker'
 import { apiVersions } from '#broker/wire/generated/api-versions'

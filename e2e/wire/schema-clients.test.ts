@@ -90,7 +90,7 @@ async function shownValues(topic: string): Promise<readonly RecordPreview['value
   return values
 }
 
-/** Encodes a text as the producer of the app does. */
+/** Encodes text as the app's Produce panel does. */
 async function encode(id: number, message: string | null, text: string): Promise<Buffer> {
   const input = { type: 'text', text, schema: { id, message } } as const
   const encoder = await openPayloadEncoder(
@@ -154,7 +154,7 @@ describe('@kafkajs/confluent-schema-registry', () => {
     ['AVRO', AVRO, '{"id":5,"note":"ü"}'],
     ['JSON', JSON_SCHEMA, '{"id":5,"note":"ü"}'],
     ['PROTOBUF', PROTO.replace('message Other { int32 n = 1; } ', ''), '{"id":"5","note":"ü"}'],
-  ])('%s: registers a schema, and encodes and decodes as Loupe', async (type, schema, text) => {
+  ])('%s: registers a schema, and encodes and decodes like Loupe', async (type, schema, text) => {
     const registry = openKafkaJsRegistry()
     const topic = await createTopic('kafkajs-schema')
     const { id } = await registry.register({ type, schema }, { subject: `${topic}-value` })
@@ -171,7 +171,7 @@ describe('@kafkajs/confluent-schema-registry', () => {
 })
 
 describe('confluent-kafka for Python', () => {
-  it('registers schemas, and its serializers encode and decode as Loupe', async (context) => {
+  it('registers schemas, and its serializers encode and decode like Loupe', async (context) => {
     skipWithoutPython(context)
     const topic = await createTopic('confluent-schema')
     const script = new URL('./python/schema_client.py', import.meta.url).pathname

@@ -1,5 +1,5 @@
 /**
- * Sends damaged requests to a secured broker: before, during and after the authentication of a user without
+ * Sends malformed requests to a secured broker: before, during and after the authentication of a user without
  * permissions. LOUPE_FUZZ_SECONDS sets a longer duration.
  */
 
@@ -26,10 +26,10 @@ const SECRET = 'confidential'
 const CORRELATION_ID = 77
 /** The API key, the version and the correlation id stay valid, so that the request reaches its handler. */
 const KEPT_BYTES = 8
-/** A damaged request can be a long poll, or have no response. */
+/** A malformed request can be a long poll, or have no response. */
 const RESPONSE_WAIT_MS = 300
 
-it('survives damaged requests, and reveals and changes nothing', {
+it('survives malformed requests without leaking or changing data', {
   timeout: DURATION_MS + TEST_LIMIT_MS,
 }, async () => {
   const cluster = openLocalCluster({
@@ -60,7 +60,7 @@ it('survives damaged requests, and reveals and changes nothing', {
   const topicId = (await topics()).get(TOPIC)?.topicId ?? ''
   const requests = ROWS.map(({ key, request, version }) => {
     const handler = brokerTable.get(key)
-    // Each row has the request of its API.
+    // Each row's request matches its API.
     return requestBytes(handler?.api as never, request(topicId) as never, {
       version: version ?? handler?.versions.max ?? -1,
       correlationId: CORRELATION_ID,

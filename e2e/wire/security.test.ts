@@ -1,4 +1,7 @@
-/** Stock clients through every listener and SASL mechanism of a secured cluster, and clients with wrong settings. */
+/**
+ * Tests standard clients against every listener and SASL mechanism of a secured cluster, and clients with wrong
+ * settings.
+ */
 import fs from 'node:fs'
 import net from 'node:net'
 import os from 'node:os'

@@ -21,10 +21,10 @@ const TICKS_PER_SECOND = 1_000 / TICK_MS
 /** Every start generates the same data, except the order ids, which continue. */
 const SEED = 20_26
 
-/** A record that is not acknowledged within this time waits for the cluster. */
+/** A record that is not acknowledged within this time counts as delayed. */
 const DELAYED_MS = 600
 
-/** Pause before a retry after an error. */
+/** Backoff before a retry after an error. */
 const RETRY_DELAY_MS = 2_000
 
 const limitedRetention = (bytes: number) => ({
@@ -56,7 +56,9 @@ export interface Demo {
   readonly recordsPerSec: () => number
   /** The current error, or null. */
   readonly error: () => string | null
-  /** Records that the cluster stored late or not at all since the start of the demo, and records that wait now. */
+  /**
+   * Counts of records that were delayed or failed since the demo started, and of records that are delayed right now.
+   */
   readonly delays: () => {
     readonly delayedCount: number
     readonly waitingCount: number

@@ -1,4 +1,4 @@
-/** The schemas of the shop. Some producers still use the first version of the payments. */
+/** The schemas of the shop. Some producers still use the first version of the payment schema. */
 
 import { systemRuntime } from '#broker'
 import { HttpClient, type HttpEndpoint } from '#broker/http/http-client'

@@ -12,7 +12,7 @@ export interface ShopRecord {
   /** Null for a tombstone. */
   readonly value: string | null
   readonly headers: Readonly<Record<string, string>>
-  /** The schema of the value; JSON without a schema if this is missing. */
+  /** The value schema. If omitted, the value is plain JSON. */
   readonly schema?: ShopSchema
 }
 
@@ -144,7 +144,7 @@ export class Shop {
     const at = new Date(nowMs).toISOString()
     const amount = (totalCents / 100).toFixed(2)
     const payment = `"orderId":${key},"method":"${method}","amount":${amount},"approved":${isApproved},"at":"${at}"`
-    // The till for invoices was not updated.
+    // Simulates an outdated producer: invoice payments still use the first schema version.
     const isOld = method === 'invoice'
     const reason = isApproved ? null : this.#pick(DECLINE_REASONS)
     const added = `,"currency":"EUR","declineReason":${JSON.stringify(reason)}`

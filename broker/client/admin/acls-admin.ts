@@ -45,7 +45,7 @@ export function describeAcls(core: ClientCore, scope: CallScope): Promise<Acl[]>
   })
 }
 
-/** Returns the error of each ACL, or null. It can be repeated, because an ACL that exists is not an error. */
+/** Returns the error of each ACL, or null. Safe to retry, because an existing ACL is not an error. */
 export function createAcls(
   core: ClientCore,
   acls: readonly Acl[],
@@ -65,7 +65,7 @@ export function createAcls(
   })
 }
 
-/** Returns the error of each ACL, or null. It can be repeated, because a missing ACL is not an error. */
+/** Returns the error of each ACL, or null. Safe to retry, because a missing ACL is not an error. */
 export function deleteAcls(
   core: ClientCore,
   acls: readonly Acl[],

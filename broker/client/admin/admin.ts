@@ -101,8 +101,8 @@ export interface Admin {
     options?: CallOptions,
   ): Promise<readonly ResourceConfigs[]>
   /**
-   * Changes single configs. Before Kafka 2.3, reads all configs and writes all of them with the change. Rejects with
-   * KafkaError. With `validateOnly`, the broker checks the changes without making them.
+   * Changes individual configs. Before Kafka 2.3, reads all configs and writes all of them with the change. Rejects
+   * with KafkaError. With `validateOnly`, the broker checks the changes without making them.
    */
   alterConfigs(
     resource: ConfigResource,
@@ -521,6 +521,6 @@ export interface QuotaChange {
 export interface ConfigQuery extends ConfigResource {
   /** Default: all configs. */
   readonly keys?: readonly string[]
-  /** True if synonyms and documentation are not needed. They are most of a response. */
+  /** True if synonyms and documentation are not needed. They make up most of a response. */
   readonly isBrief?: boolean
 }

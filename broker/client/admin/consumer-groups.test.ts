@@ -1,5 +1,5 @@
 /**
- * Tests the admin client with groups of the consumer protocol, on a real broker whose network and disk are in
+ * Tests the admin client with groups using the consumer protocol, on a real broker whose network and disk are in
  * memory.
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'

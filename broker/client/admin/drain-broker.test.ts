@@ -94,7 +94,7 @@ describe('planning the moves from a broker that is being drained', () => {
 })
 
 /**
- * An admin client that returns the given placements one after another, and records the requested
+ * An admin client that returns the given replica assignments one after another, and records the requested
  * reassignments.
  */
 function fakeAdmin(placements: readonly (ClusterPlacement | KafkaError)[]) {

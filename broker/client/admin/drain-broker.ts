@@ -10,7 +10,7 @@ import type { Admin, ClusterPlacement, Reassignment } from './admin.ts'
 /** Pause between two checks of the progress. */
 const CHECK_INTERVAL_MS = 250
 
-/** Time limit of one check. */
+/** Timeout for one check. */
 const CHECK_TIMEOUT_MS = 5 * SECOND_MS
 
 /** Maximum number of reassignments in one request. */

@@ -40,7 +40,7 @@ export function describeQuorum(core: ClientCore, scope: CallScope): Promise<Quor
   })
 }
 
-/** Requests the quorum first: in KRaft clusters, the metadata can contain any broker as the controller. */
+/** Tries DescribeQuorum first: in KRaft clusters, the metadata can contain any broker as the controller. */
 export function findController(core: ClientCore, scope: CallScope): Promise<number | null> {
   return withRetries(core.runtime, scope, {
     attempt: async () => {

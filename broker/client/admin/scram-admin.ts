@@ -16,7 +16,7 @@ import type { ScramUser } from './admin.ts'
 export function listScramUsers(core: ClientCore, scope: CallScope): Promise<ScramUser[]> {
   return withRetries(core.runtime, scope, {
     attempt: async () => {
-      // Null also means all users, but Apache Kafka 4.3 does not respond to it if the request is denied.
+      // Null also means all users, but Apache Kafka 4.3 does not respond to a denied request with null.
       const response = await core.request(describeUserScramCredentials, () => ({ users: [] }), {
         broker: 'controller',
         scope,

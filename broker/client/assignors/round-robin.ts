@@ -1,8 +1,7 @@
 import { type Assignor, compareMembers, compareText } from './assignor.ts'
 
 /**
- * Assigns the partitions of all topics to the members in turn. Skips members that do not subscribe to the
- * topic.
+ * Assigns the partitions of all topics to the members round-robin. Skips members that do not subscribe to the topic.
  */
 export const roundRobinAssignor: Assignor = {
   name: 'roundrobin',

@@ -74,7 +74,7 @@ export interface Consumer {
   pause(partitions: readonly TopicPartition[]): void
   resume(partitions: readonly TopicPartition[]): void
   assignment(): readonly TopicPartition[]
-  /** The member of the group. Transactions need it to commit offsets. Null if the consumer is not a member. */
+  /** This consumer's group membership. Transactions need it to commit offsets. Null if the consumer is not a member. */
   member(): CommittingMember | null
   /** Commits if automatic commits are enabled, leaves the group and closes the consumer. */
   close(): Promise<void>

@@ -224,7 +224,7 @@ export class GroupMembership {
     this.#scheduleHeartbeat(this.#options.heartbeatIntervalMs)
   }
 
-  /** Prepares the next attempt to join after a temporary error. Throws permanent errors again. */
+  /** Prepares the next attempt to join after a temporary error. Rethrows permanent errors. */
   async #recover(error: unknown, attempt: number): Promise<void> {
     if (!(error instanceof KafkaError)) throw error
     if (error.errorName === 'MEMBER_ID_REQUIRED') return

@@ -23,7 +23,7 @@ const DEFAULT_REBALANCE_TIMEOUT_MS = 60_000
 const DEFAULT_HEARTBEAT_INTERVAL_MS = 3_000
 const DEFAULT_MAX_POLL_RECORDS = 500
 const DEFAULT_MAX_WAIT_MS = 500
-/** Time limit of the commit before partitions are revoked or the consumer leaves the group. */
+/** Timeout for the commit before partitions are revoked or the consumer leaves the group. */
 const LAST_COMMIT_TIMEOUT_MS = 5_000
 
 /** The implementation of `Consumer`. */
@@ -225,7 +225,7 @@ export class KafkaConsumer implements Consumer {
     return taskAtMs
   }
 
-  /** Runs the background task. Retries after temporary errors. The next poll rejects with other errors. */
+  /** Runs the background task. Retries after temporary errors. Any other error makes the next poll reject. */
   #run(task: () => Promise<void>): void {
     const { clock, random } = this.#core.runtime
     this.#task = task()

@@ -10,8 +10,8 @@ export interface ProducerIdentity {
 }
 
 /**
- * The batches of one partition: waiting, in flight, or returned for a retry. When a batch is returned, the
- * queue first waits for all batches in flight. It then sends the returned batches again, in order.
+ * The batches of one partition: waiting, in flight, or requeued for a retry. When a batch is requeued, the queue first
+ * waits for all batches in flight. It then resends the requeued batches, in order.
  */
 export class PartitionQueue {
   readonly topic: string
@@ -84,7 +84,7 @@ export class PartitionQueue {
     this.#requeue()
   }
 
-  /** Puts a batch in flight back into the queue for a retry. The batch may have been split. */
+  /** Puts an in-flight batch back into the queue for a retry. The batch may have been split. */
   returnForRetry(batch: ProducerBatch, parts: readonly ProducerBatch[] = [batch]): void {
     this.#removeInFlight(batch)
     this.#returned.push(...parts)

@@ -12,7 +12,7 @@ export interface ProduceOutcome {
   readonly logAppendTimeMs: Int64
 }
 
-/** The broker has rejected single records of a batch. */
+/** The broker has rejected individual records of a batch. */
 export class RejectedRecordsError extends KafkaError {
   /** Error messages by index in the batch. */
   readonly messages: ReadonlyMap<number, string>

@@ -8,7 +8,7 @@ import type { SentRecord } from './producer-types.ts'
 /** Estimated size of a record without its key, value and headers. */
 const RECORD_OVERHEAD_BYTES = 24
 
-/** A record from the call of `send` until its promise resolves or rejects. */
+/** A record whose `send` has not completed. */
 export interface PendingRecord {
   readonly topic: string
   /** Null if the key or the producer selects the partition. */
@@ -83,7 +83,6 @@ export class ProducerBatch {
     if (record.onWriteStateChange !== null) this.#hasWatchers = true
   }
 
-  /** True if the callers have cancelled all records. */
   get isAbandoned(): boolean {
     return this.records.every((record) => record.isSettled())
   }

@@ -272,7 +272,7 @@ describe('a producer', () => {
     await client.close()
   })
 
-  it('rejects with the reason of the signal when the caller aborts', async () => {
+  it("rejects with the signal's reason when the caller aborts", async () => {
     const fake = leader(() => NO_RESPONSE)
     const { producer, client } = producerOn(fake)
     const abort = new AbortController()

@@ -12,7 +12,7 @@ import type { FetchedPartition, Isolation } from '../client-types.ts'
 
 /**
  * Receives a record and its batch. Returns false to stop after this record, and `again` to stop before it: the next
- * `read` then starts with the same record. The view is the same object in every call. `isAborted` is true only for
+ * `read` then starts with the same record. The record view is reused between calls. `isAborted` is true only for
  * readers that mark aborted records.
  */
 export type RecordVisitor = (record: RecordView, batch: BatchHeader, isAborted: boolean) => boolean | 'again'
@@ -57,7 +57,7 @@ export class FetchedBatches {
     options: {
       readonly offset: number
       readonly isolation: Isolation
-      /** True: with `readCommitted`, also returns the records of aborted transactions, with `isAborted`. */
+      /** If true, `readCommitted` also returns aborted records, flagged with `isAborted`. */
       readonly marksAborted?: boolean
     },
   ) {

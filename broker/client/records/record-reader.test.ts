@@ -151,7 +151,7 @@ describe('a record reader', () => {
     expect(cluster.fetches.at(-1)?.broker).toBe(2)
   })
 
-  it('stops when the topic is deleted and created again', async () => {
+  it('stops when the topic is deleted and re-created', async () => {
     const cluster = new ScriptedCluster()
     const { reader, failures, readValues } = readerOn(cluster)
     const partition = reader.open({ topic: 't', partition: 0 }, { offset: 0 })

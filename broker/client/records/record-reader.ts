@@ -2,8 +2,8 @@
  * Reads records of partitions from their leaders. The consumer, the message browser and the inspector use this class.
  *
  * There is at most one fetch per leader in flight. After an election, the reader continues at the new leader. If a
- * topic is deleted and created again, the reader does not continue in the new topic. It retries after failures. The
- * caller must call `advance` after each `onChange`, to send the fetches that are due.
+ * topic is deleted and re-created, the reader does not continue in the new topic. It retries after failures. The caller
+ * must call `advance` after each `onChange`, to send the fetches that are due.
  */
 import type { CancelTimer, Clock } from '../../base/clock.ts'
 import type { Random } from '../../base/random.ts'
@@ -40,10 +40,7 @@ const MAX_TRUNCATED_PARTITION_BYTES = 64 * MIB
 const MAX_PARTITIONS_PER_FETCH = 256
 const MIN_FETCH_BYTES = 1
 
-/**
- * Pause after moving to the nearest offset of the log. It prevents a fast loop while the log is being
- * truncated.
- */
+/** Pause after moving to the nearest offset of the log. It prevents a busy loop while the log is being truncated. */
 const OUT_OF_RANGE_PAUSE_MS = 20
 
 /** A missing topic counts as a permanent failure after `maxFailureMs / MISSING_TOPIC_FACTOR`. */
@@ -77,7 +74,7 @@ export interface RecordReaderOptions {
   readonly marksAborted?: boolean
   /** Maximum time that the leader waits for records. */
   readonly maxWaitMs: number
-  /** Time limit of one fetch, including `maxWaitMs`. */
+  /** Timeout for one fetch, including `maxWaitMs`. */
   readonly fetchTimeoutMs: number
   /** If all fetches of a partition fail for this time, the failure is permanent. Default: unlimited. */
   readonly maxFailureMs?: number

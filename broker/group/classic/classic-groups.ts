@@ -182,7 +182,7 @@ export class ClassicGroups implements GroupsOfType {
     this.removeIfUnused(group)
   }
 
-  /** Ends all timers and rejects waiting requests with NOT_COORDINATOR. */
+  /** Cancels all timers and rejects waiting requests with NOT_COORDINATOR. */
   close(): void {
     for (const group of this.#groupsInMemory.values()) {
       closeGroup(group, 'NOT_COORDINATOR')
@@ -214,7 +214,7 @@ export class ClassicGroups implements GroupsOfType {
   }
 }
 
-/** Ends all timers of a group and completes its waiting requests with an error. */
+/** Cancels all timers of a group and completes its waiting requests with an error. */
 function closeGroup(group: ClassicGroup, error: ErrorName): void {
   for (const cancel of group.pendingMembers.values()) cancel()
   group.pendingMembers.clear()

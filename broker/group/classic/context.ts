@@ -3,7 +3,7 @@ import type { Logger } from '../../base/logger.ts'
 import type { BrokerGroupSettings } from '../../config/broker-settings.ts'
 import type { ClassicGroup } from './state-machine.ts'
 
-/** The functions of the shard that classic groups use. */
+/** The shard functions that classic groups use. */
 export interface ClassicContext {
   readonly clock: Clock
   readonly logger: Logger
@@ -11,8 +11,8 @@ export interface ClassicContext {
   /** A new member id: the prefix, a dash and a random UUID. */
   readonly newMemberId: (prefix: string) => string
   /**
-   * Appends a record of the group with these assignments, and replays the record. Resolves when it is
-   * committed. Rejects with a KafkaError that can be returned to the member.
+   * Appends a group metadata record with these assignments, and replays the record. Resolves when it is committed.
+   * Rejects with a KafkaError that can be returned to the member.
    */
   readonly store: (group: ClassicGroup, assignments: ReadonlyMap<string, Buffer>) => Promise<void>
   /** Called when a group has no members and no pending member ids. */

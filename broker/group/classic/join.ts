@@ -274,7 +274,7 @@ function hasMetadataRoom(
   return othersBytes + metadataBytesOf(config.protocols) <= MAX_GROUP_METADATA_BYTES
 }
 
-/** Copies the metadata, because the connection reuses the buffer of the request. */
+/** Copies the metadata, because the connection reuses the request buffer. */
 function configOf(request: JoinGroupRequest): MemberConfig {
   return {
     sessionTimeoutMs: request.sessionTimeoutMs,

@@ -110,7 +110,7 @@ export class Membership {
 
   #storeAssignment(group: ClassicGroup, request: SyncGroupRequest): void {
     const { generation } = group
-    // Copies the assignments, because the connection reuses the buffer of the request.
+    // Copies the assignments, because the connection reuses the request buffer.
     const assignments = new Map(
       request.assignments.map(({ memberId, assignment }) => [memberId, Buffer.from(assignment)]),
     )

@@ -266,8 +266,8 @@ export class ClassicGroup {
   }
 
   /**
-   * Selects a protocol that all members support. Each member votes for the first of these protocols in the
-   * list of the member. The protocol with the most votes is selected.
+   * Selects a protocol that all members support. Each member votes for its most preferred candidate. The protocol with
+   * the most votes is selected.
    */
   selectProtocol(): string {
     const votes = new Map<string, number>()

@@ -32,14 +32,14 @@ import {
 import { canDowngrade, toAssignment, toClassicAssignment } from './migration.ts'
 import { decideRegexChange } from './regex-change.ts'
 
-/** A JoinGroup request. The member id is from the request, or a new one from the coordinator. */
+/** A JoinGroup request. The coordinator generates a member id if the request has none. */
 interface JoinRequest {
   readonly request: JoinGroupRequest
   readonly client: JoiningClient
   readonly memberId: string
 }
 
-/** Requests of the classic protocol to the consumer groups of one shard. */
+/** Classic protocol requests to the consumer groups of one shard. */
 export class ClassicMembers {
   readonly #groups: ConsumerGroups
 
@@ -177,10 +177,7 @@ export class ClassicMembers {
     return canDowngrade(group, new Set([holder.memberId]), { settings, joiningCount: 1 })
   }
 
-  /**
-   * Converts the group to a classic group when the last member of the consumer protocol rejoins with the
-   * classic protocol.
-   */
+  /** Converts the group to a classic group when the last consumer protocol member rejoins with the classic protocol. */
   async #downgrade(
     group: ConsumerGroup,
     {
@@ -203,7 +200,7 @@ export class ClassicMembers {
     return toAssignment(subscriptionOf(request).ownedPartitions, this.#groups.context.image)
   }
 
-  /** The member that sent a request of the classic protocol. @throws KafkaError. */
+  /** The member that sent a classic protocol request. @throws KafkaError. */
   #requireMember(group: ConsumerGroup, request: SyncGroupRequest | HeartbeatRequest): ConsumerMember {
     const member = requireRequestedMember(group, request)
     if (member.classic === null) throw unknownMemberError(group.groupId, request.memberId)
@@ -267,7 +264,7 @@ function withRequest(member: ConsumerMember, { request, client }: JoinRequest): 
     clientHost: client.clientHost,
     classic: {
       sessionTimeoutMs: request.sessionTimeoutMs,
-      // Copies the metadata, because the connection reuses the buffer of the request.
+      // Copies the metadata, because the connection reuses the request buffer.
       supportedProtocols: request.protocols.map(({ name, metadata }) => ({
         name,
         metadata: Buffer.from(metadata),

@@ -75,7 +75,7 @@ export class ConsumerGroup {
     return this.#targetEpoch
   }
 
-  /** True if the log contains a topics record, which only Kafka versions before 4.1 write. */
+  /** True if the log contains a ConsumerGroupPartitionMetadata record, which only Kafka versions before 4.1 write. */
   get hasTopicsRecord(): boolean {
     return this.#hasTopicsRecord
   }

@@ -1,5 +1,5 @@
 /**
- * The consumer groups (KIP-848) of one shard. Handles changes without a request: fenced members, new topics that
+ * The consumer groups (KIP-848) of one shard. Handles changes that no request triggers: fenced members, new topics that
  * match a regular expression, and the downgrade to the classic protocol. `consumer-requests.ts` and
  * `classic-members.ts` handle requests.
  *
@@ -31,7 +31,7 @@ const PROTOCOL_TYPE = 'consumer'
 /** The assignor when none is configured. */
 const DEFAULT_ASSIGNOR = 'uniform'
 
-/** The state of a group that is not stored. */
+/** The transient, in-memory state of a group. */
 interface LiveState {
   /** Metadata offset of the last check of the group's topics, or -1 before the first check. */
   checkedOffset: number
@@ -183,8 +183,7 @@ export class ConsumerGroups implements GroupsOfType {
   }
 
   /**
-   * Starts the rebalance timeout of a member that must revoke partitions. Members of the classic protocol have other
-   * timers.
+   * Starts the rebalance timeout of a member that must revoke partitions. Classic protocol members have other timers.
    */
   updateRebalanceTimer(groupId: string, member: ConsumerMember): void {
     const { memberId, memberEpoch, rebalanceTimeoutMs, classic, state } = member

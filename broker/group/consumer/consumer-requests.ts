@@ -18,7 +18,7 @@ import { decideStaticLeave, requireLeavingMember } from './leave.ts'
 import { STATIC_LEAVE_EPOCH } from './member.ts'
 import { checkUpgrade, upgradeRecords } from './migration.ts'
 
-/** The group of a heartbeat. A new or converted group is not stored yet; `records` create it. */
+/** The group that a heartbeat is for. A new or converted group is not stored yet; `records` create it. */
 interface GroupToJoin {
   readonly group: ConsumerGroup
   readonly records: readonly CoordinatorRecord[]

@@ -1,6 +1,6 @@
 /**
  * Simulates clients with random membership changes, topics, expired sessions and coordinator restarts. No partition
- * ever has two members. After the last change, every partition gets a member. The test checks the properties of the
+ * ever has two owners. After the last change, every partition gets an owner. The test checks the properties of the
  * KIP-848 models: NoDoubleClientAssignment, ValidMemberEpoch, EventuallyConverges.
  */
 import { describe, expect, it } from 'vitest'
@@ -121,16 +121,13 @@ class Simulation {
       this.fixture.putTopic(name, count + 1, count === 0 ? `${random.below(1_000)}` : this.#incarnation(name))
   }
 
-  /**
-   * Returns the id of the current topic with this name. A topic that is deleted and created again has a new
-   * id.
-   */
+  /** Returns the id of the current topic with this name. A topic that is deleted and re-created has a new id. */
   #incarnation(name: string): string {
     const topicId = this.fixture.image.topics.get(name)?.topicId ?? ''
     return topicId.slice(name.length, -1)
   }
 
-  /** Adds a member of the consumer protocol. */
+  /** Adds a consumer protocol member. */
   addConsumer(): void {
     this.#count += 1
     const subscription = { topics: TOPICS, regex: null }

@@ -40,8 +40,8 @@ export interface DecidedChange {
 }
 
 /**
- * Calculates a new target assignment if the group epoch has increased. Then calculates the next step of the
- * member to the target assignment.
+ * Calculates a new target assignment if the group epoch has increased. Then moves the member one step towards the
+ * target assignment.
  */
 export function decideChange(
   group: ConsumerGroup,
@@ -99,7 +99,7 @@ export function decideEpoch(
   const records: ConsumerRecord[] = [
     { type: 'consumerGroup', key: { groupId }, value: { epoch: groupEpoch + 1, metadataHash } },
   ]
-  // Since Kafka 4.1, the group record contains a hash instead of the topics record.
+  // Since Kafka 4.1, the group record contains a hash instead of a separate ConsumerGroupPartitionMetadata record.
   if (group.hasTopicsRecord) records.push({ type: 'consumerTopics', key: { groupId }, value: null })
   return { groupEpoch: groupEpoch + 1, records }
 }

@@ -355,7 +355,7 @@ describe('committed offsets of a consumer group', () => {
     expect(next.coordinator.listGroups()).toEqual([])
   })
 
-  it('expire, and the last expired offset deletes the empty group', async () => {
+  it('expire, and the empty group is deleted with its last offset', async () => {
     const fixture = new GroupFixture()
     await heartbeat(fixture, { memberId: 'a' })
     fixture.commit({ memberId: 'a', generationId: 1, knowsGroupErrors: true })

@@ -1,6 +1,6 @@
 /**
- * Decides a ConsumerGroupHeartbeat request: returns the records and the response, without side effects.
- * Source: KIP-848, Kafka's GroupMetadataManager.
+ * Processes a ConsumerGroupHeartbeat request: returns the records and the response, without side effects. Source:
+ * KIP-848, Kafka's GroupMetadataManager.
  */
 import type { ConsumerGroupHeartbeatRequest } from '../../wire/generated/consumer-group-heartbeat.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'

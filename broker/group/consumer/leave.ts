@@ -10,7 +10,7 @@ import { checkInstance, unknownInstanceError } from './heartbeat.ts'
 import { type ConsumerMember, currentRecord, STATIC_LEAVE_EPOCH } from './member.ts'
 import { regexTombstone } from './regex-change.ts'
 
-/** The member in a request to leave. @throws KafkaError UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID. */
+/** Returns the member that asks to leave. @throws KafkaError UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID. */
 export function requireLeavingMember(
   group: ConsumerGroup,
   { memberId, instanceId }: { readonly memberId: string; readonly instanceId: string | null },

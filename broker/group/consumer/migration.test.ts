@@ -182,7 +182,7 @@ describe('a consumer group that classic members join', () => {
     expect(fixture.heartbeat(m, 2)).toBe('UNKNOWN_MEMBER_ID')
   })
 
-  it('becomes a classic group and rebalances when the last member of the consumer protocol leaves', async () => {
+  it('becomes a classic group and rebalances when the last consumer protocol member leaves', async () => {
     const { fixture, m } = await createMixedGroup()
     fixture.consumerHeartbeat({ memberId: 'n', memberEpoch: -1 })
     await fixture.settle()
@@ -198,7 +198,7 @@ describe('a consumer group that classic members join', () => {
     })
   })
 
-  it('becomes a classic group when the session of the last member of the consumer protocol expires', async () => {
+  it('becomes a classic group when the session of the last consumer protocol member expires', async () => {
     const { fixture, m } = await createMixedGroup()
     for (let second = 0; second < 50; second += 5) {
       const response = fixture.sync({ memberId: m, generationId: 2 })
@@ -217,7 +217,7 @@ describe('a consumer group that classic members join', () => {
     expect(typeOf(fixture)).toBe('consumer')
   })
 
-  it('allows a static member to change from each protocol to the other', async () => {
+  it('allows a static member to switch protocols in both directions', async () => {
     const fixture = new GroupFixture()
     fixture.consumerHeartbeat({ memberId: 'n', instanceId: 'till-1' })
     await fixture.settle()

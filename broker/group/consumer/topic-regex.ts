@@ -1,10 +1,10 @@
 /**
- * Regular expressions of topic names in RE2's syntax: without look-arounds and back-references, so that
- * matching takes linear time. Kafka compiles them with RE2/J 1.8; RE2JS is the JavaScript port of RE2/J.
+ * Regular expressions for topic names. RE2's syntax has no look-arounds or back-references, so matching takes linear
+ * time. Kafka compiles them with RE2/J 1.8; RE2JS is the JavaScript port of RE2/J.
  *
- * RE2JS rejects some expressions that Kafka accepts: nested repetitions with more than 1,000 copies in total,
- * such as `(a{500}){3}`, groups that are nested too deeply, and a backslash before a non-ASCII character.
- * RE2JS also accepts names of scripts that only newer Unicode versions have.
+ * RE2JS rejects some expressions that Kafka accepts: nested repetitions with more than 1,000 copies in total, such as
+ * `(a{500}){3}`, groups that are nested too deeply, and a backslash before a non-ASCII character. RE2JS also accepts
+ * names of scripts that only newer Unicode versions have.
  */
 import { RE2JS, RE2JSSyntaxException } from 're2js'
 import { KafkaError } from '../../wire/kafka-error.ts'

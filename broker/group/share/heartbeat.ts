@@ -1,6 +1,5 @@
 /**
- * Decides a ShareGroupHeartbeat request: returns the records and the response, without side effects. Source:
- * KIP-932.
+ * Processes a ShareGroupHeartbeat request: returns the records and the response, without side effects. Source: KIP-932.
  */
 import type { ClusterImage } from '../../metadata/cluster-image.ts'
 import type { ShareGroupHeartbeatRequest } from '../../wire/generated/share-group-heartbeat.ts'

@@ -25,7 +25,7 @@ const PROTOCOL_TYPE = 'share'
 /** The start offset of a new state. `share.auto.offset.reset` then determines the first record. */
 const OFFSET_FROM_RESET_POLICY = -1
 
-/** The state of a group that is not stored. */
+/** The transient, in-memory state of a group. */
 interface LiveState {
   /** True while share states are being initialized. Heartbeats do not start another initialization. */
   isInitializing: boolean

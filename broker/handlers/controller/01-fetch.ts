@@ -15,9 +15,9 @@ import { controllerHandler } from './services.ts'
 const ANY_EPOCH = -1
 
 /**
- * Fetch (key 1) on the controller's listener, v12-v18. It serves only the metadata partition. Voters read up
- * to the end of the leader's log. Brokers are observers and read only committed records. If this voter is not
- * the leader, the response contains the id of the leader.
+ * Fetch (key 1) on the controller's listener, v12-v18. It serves only the metadata partition. Voters read up to the end
+ * of the leader's log. Brokers are observers and read only committed records. If this voter is not the leader, the
+ * response contains the leader id.
  */
 export const controllerFetchHandler = controllerHandler({
   api: fetch,

@@ -3,7 +3,7 @@ import { envelope } from '../../wire/generated/envelope.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { controllerHandler } from './services.ts'
 
-/** Envelope (key 58), v0: processes a request in the name of a client. Brokers have already checked its permissions. */
+/** Envelope (key 58), v0: processes a request on behalf of a client. Brokers have already checked its permissions. */
 export const envelopeHandler = controllerHandler({
   api: envelope,
   versions: { min: 0, max: 0 },

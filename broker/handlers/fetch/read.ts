@@ -20,7 +20,7 @@ export interface ReadLimits {
   readonly follower: Pick<FollowerFetch, 'brokerId' | 'brokerEpoch'> | null
   /** The rack of a consumer that can read from a closer replica; otherwise null. */
   readonly rack: string | null
-  /** True if a follower can serve this request: for consumers from v11 on (KIP-392). */
+  /** True if a follower can serve this request: for consumers from v11 onwards (KIP-392). */
   readonly mayReadFollower: boolean
   /** Allocates the memory for records. */
   readonly allocate: Allocate
@@ -139,7 +139,7 @@ function abortedTransactionsIn(partition: Partition, fetchOffset: number, record
     .map(({ producerId, firstOffset }) => ({ producerId, firstOffset }))
 }
 
-/** The name of the topic; from v13 on, the request contains its id. @throws KafkaError UNKNOWN_TOPIC_ID. */
+/** The name of the topic; from v13 onwards, the request contains its id. @throws KafkaError UNKNOWN_TOPIC_ID. */
 function nameOf(target: FetchTarget, services: BrokerServices): string {
   if (target.topic !== '') return target.topic
   const name = services.replicas.topicName(target.topicId)
@@ -165,8 +165,7 @@ function divergence(
 }
 
 /**
- * True if the client must first truncate its log or switch to another replica. The response is then sent
- * immediately.
+ * True if the client must first truncate its log or switch to another replica. The response is then sent immediately.
  */
 export function isRedirect({ divergingEpoch, preferredReadReplica }: FetchResponsePartitionInput): boolean {
   return divergingEpoch !== undefined || (preferredReadReplica ?? NO_REPLICA) !== NO_REPLICA

@@ -29,7 +29,7 @@ const FIRST_VERSION_WITH_TOPIC_IDS = 13
 
 /** One partition of a fetch, with the state in the last response. */
 export interface FetchTarget {
-  /** The topic name in the request. It is empty from v13 on. */
+  /** The topic name in the request. It is empty from v13 onwards. */
   readonly topic: string
   readonly topicId: Uuid
   request: FetchRequestPartition

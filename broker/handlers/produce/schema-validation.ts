@@ -1,5 +1,5 @@
 /**
- * Refuses records without a registered schema, for topics with `confluent.key.schema.validation` or
+ * Rejects records without a registered schema, for topics with `confluent.key.schema.validation` or
  * `confluent.value.schema.validation`. The check reads only the id of the schema, not the payload after it.
  */
 import type { SubjectNameStrategy, TopicSettings } from '../../config/topic-settings.ts'
@@ -14,19 +14,22 @@ import type { BrokerServices } from '../services.ts'
 import type { SchemaLookup } from './schema-lookup.ts'
 import { headerOf, topicNameOf } from './verification.ts'
 
-/** A topic of a request whose records have to be checked. */
+/** A topic in the request that has schema validation enabled. */
 export interface CheckedTopic {
   readonly name: string
   readonly settings: TopicSettings
   readonly data: ProduceRequest['topicData'][number]
 }
 
-/** The errors of refused batches, by the bytes of the batch. */
+/** The error for each rejected batch, keyed by the batch's buffer. */
 export type RefusedRecords = ReadonlyMap<Buffer, KafkaError>
 
 const NO_TOPICS: readonly CheckedTopic[] = []
 
-/** Most requests have no such topic, so this function creates no objects for them. */
+/**
+ * Returns the topics that have schema validation enabled. Avoids allocations if there are none, which is the usual
+ * case.
+ */
 export function topicsWithSchemas(
   request: ProduceRequest,
   context: RequestContext<BrokerServices>,
@@ -95,7 +98,7 @@ async function checkPart(
   return errors
 }
 
-/** The indexes of the records by their schema. Records without a key or value are not checked. */
+/** Groups record indexes by schema. Records without a key or value are not checked. */
 function schemaKeysOf(
   records: Buffer,
   part: 'key' | 'value',

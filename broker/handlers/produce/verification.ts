@@ -20,7 +20,7 @@ const FIRST_VERSION_WITH_TOPIC_IDS = 13
 /** First version in which the broker adds partitions to the transaction of the client (KIP-890). */
 const FIRST_VERSION_THAT_ADDS_PARTITIONS = 12
 
-/** First version whose clients know TRANSACTION_ABORTABLE. */
+/** First version whose clients support TRANSACTION_ABORTABLE. */
 const FIRST_VERSION_WITH_TRANSACTION_ABORTABLE = 11
 
 /** Verification errors after which the producer sends the batch again. */

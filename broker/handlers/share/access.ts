@@ -7,7 +7,7 @@ import type { RequestContext } from '../handler.ts'
 import type { BrokerServices } from '../services.ts'
 import { splitBy } from '../split-by.ts'
 
-/** Returns the partitions that the client may read, and the others. Unknown topics are in the first list. */
+/** Splits the partitions into allowed and denied. Unknown topics count as allowed. */
 export function splitByReadAccess<Part extends { readonly topicId: Uuid }>(
   partitions: readonly Part[],
   { services, session }: RequestContext<BrokerServices>,

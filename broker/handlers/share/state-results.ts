@@ -45,6 +45,6 @@ export async function forEachState<Part extends { readonly partition: number }, 
         }),
       ),
     })),
-  ) // the size of the request limits the number of parallel tasks
+  ) // concurrency is bounded by the request size
   return { results }
 }

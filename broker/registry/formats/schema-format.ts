@@ -10,19 +10,19 @@ export interface ParsedSchema {
   readonly text: string
   /** Equal for schemas that differ only in white space. Two schemas with the same identity have the same id. */
   readonly identity: string
-  /** Equal also for schemas that differ only in the order of their parts (`normalize=true`). */
+  /** Like `identity`, but also ignores differences in ordering (`normalize=true`). */
   readonly normalizedIdentity: string
-  /** The text for clients that request `format=serialized`. Undefined if it is `text`. */
+  /** The text for clients that request `format=serialized`. Undefined if it equals `text`. */
   readonly serialized?: string
-  /** The text for clients that request `format=resolved`. Undefined if it is `text`. */
+  /** The text for clients that request `format=resolved`. Undefined if it equals `text`. */
   readonly resolved?: string
 }
 
-/** A reason why data of the old schema cannot be read with the new schema. */
+/** A reason why data written with the old schema cannot be read with the new schema. */
 export interface Incompatibility {
   /** The kind of the difference, as Confluent's registry names it, for example `READER_FIELD_MISSING_DEFAULT_VALUE`. */
   readonly type: string
-  /** The place in the new schema, for example `/fields/2`. */
+  /** The location in the new schema, for example `/fields/2`. */
   readonly path: string
   /** A sentence with the old and the new value. */
   readonly message: string
@@ -35,8 +35,9 @@ export type CompatibilityPolicy = 'STRICT' | 'LENIENT'
 export interface SchemaFormat<Schema extends ParsedSchema = ParsedSchema> {
   readonly type: SchemaType
   /**
-   * Parses a schema. `references` contains all schemas that it uses directly or indirectly. Each of them
-   * comes after the schemas that it uses itself. @throws InvalidSchemaError.
+   * Parses a schema. `references` contains all schemas that it uses directly or indirectly. They are in dependency
+   * order.
+   * @throws InvalidSchemaError.
    */
   parse(text: string, references: readonly ReferencedSchema[]): Schema
   /**

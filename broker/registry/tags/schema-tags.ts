@@ -7,7 +7,7 @@ import { applyEdits } from '../text-edit.ts'
 import { avroTargets, jsonSchemaTargets } from './json-targets.ts'
 import { protobufTargets, withMetaImport } from './protobuf-targets.ts'
 
-/** Maximum number of records and fields in a list of a request. Each of them parses the schema once. */
+/** Maximum number of records and fields per list in a request. The schema is parsed again for each one. */
 const MAX_TAGGED_ENTITIES = 200
 
 const EntityTags = z.object({

@@ -2,12 +2,12 @@
 import { type JsonNode, memberOf } from '../../serde/json-node.ts'
 import type { TextEdit } from '../text-edit.ts'
 
-/** A record or field, with the names of Confluent's REST API. */
+/** A record or field. The property names follow Confluent's REST API. */
 export interface TagTarget {
   readonly entityPath: string
   readonly entityType: 'sr_record' | 'sr_field'
   readonly tags: readonly string[]
-  /** Returns the edits of the schema that replace the tags. */
+  /** Returns the text edits that replace the tags. */
   readonly setTags: (tags: readonly string[]) => readonly TextEdit[]
 }
 

@@ -1,7 +1,7 @@
 /**
  * The SASL state of one connection. The client selects a mechanism (SaslHandshake) and exchanges its messages
- * (SaslAuthenticate). If the session has a limited lifetime, the client authenticates again before its end
- * (KIP-368). Source: SaslServerAuthenticator.
+ * (SaslAuthenticate). If the session has a limited lifetime, the client re-authenticates before it expires (KIP-368).
+ * Source: SaslServerAuthenticator.
  */
 import { type Clock, delay } from '../../base/clock.ts'
 import type { Logger } from '../../base/logger.ts'
@@ -24,7 +24,7 @@ export interface SaslSettings {
   readonly logger: Logger
 }
 
-/** The response to a message of the client. */
+/** The response to a message from the client. */
 export interface SaslReply {
   readonly authBytes: Buffer
   /** Milliseconds until the client must authenticate again, or 0. */
@@ -83,8 +83,8 @@ export class SaslAuthentication {
   }
 
   /**
-   * Processes a message. Rejects with KafkaError SASL_AUTHENTICATION_FAILED, ILLEGAL_SASL_STATE. The delay after a failure
-   * slows down clients that try passwords.
+   * Processes a message. Rejects with KafkaError SASL_AUTHENTICATION_FAILED, ILLEGAL_SASL_STATE. The delay after a
+   * failure slows down password guessing.
    */
   async authenticate(message: Buffer): Promise<SaslReply> {
     try {

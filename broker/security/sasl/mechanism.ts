@@ -10,15 +10,15 @@ export interface SaslIdentity {
   readonly isToken: boolean
 }
 
-/** The response to one message of the client. `identity` is null until the authentication is complete. */
+/** The response to one message from the client. `identity` is null until the authentication is complete. */
 export interface SaslStep {
   readonly reply: Buffer
   readonly identity: SaslIdentity | null
 }
 
-/** One authentication. Call `next` with each message of the client, one after another. */
+/** One SASL exchange. Call `next` with each client message, in order. */
 export interface SaslExchange {
-  /** Rejects with KafkaError SASL_AUTHENTICATION_FAILED. Its message is sent to the client. */
+  /** Rejects with KafkaError SASL_AUTHENTICATION_FAILED. The error message is sent to the client. */
   next(message: Buffer): Promise<SaslStep>
 }
 

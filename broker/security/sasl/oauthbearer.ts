@@ -12,7 +12,7 @@ import {
   type SaslStep,
 } from './mechanism.ts'
 
-/** Maximum difference between the clocks of the broker and the identity provider, in seconds. */
+/** Maximum clock skew between the broker and the identity provider, in seconds. */
 const CLOCK_SKEW_SECONDS = 30
 
 /** Separates the fields of a message. */

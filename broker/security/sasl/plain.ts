@@ -2,7 +2,7 @@
 import { createHash, timingSafeEqual } from 'node:crypto'
 import { authenticationFailed, NO_REPLY, type SaslMechanism } from './mechanism.ts'
 
-/** Creates the mechanism. `users` has the password of each user. */
+/** Creates the mechanism. `users` maps user names to passwords. */
 export function plainMechanism(users: ReadonlyMap<string, string>): SaslMechanism {
   return () => ({
     async next(message) {

@@ -1,6 +1,6 @@
 /**
- * The SASL mechanisms SCRAM-SHA-256 and SCRAM-SHA-512 (RFC 5802, RFC 7677). The broker stores keys that are
- * derived from the password. With them, it can check the client, but it cannot authenticate as the client.
+ * The SASL mechanisms SCRAM-SHA-256 and SCRAM-SHA-512 (RFC 5802, RFC 7677). The broker stores keys that are derived
+ * from the password. With them, it can verify the client, but cannot impersonate it.
  */
 import { createHash, createHmac, pbkdf2, randomBytes, timingSafeEqual } from 'node:crypto'
 import { promisify } from 'node:util'
@@ -85,7 +85,7 @@ export function scramMechanism(name: ScramName, find: FindScramLogin): SaslMecha
   return () => new ScramExchange(name, find)
 }
 
-/** The first message of the client, and the response of the server. */
+/** The client-first and server-first messages. */
 interface FirstMessages {
   readonly login: ScramLogin
   /** `n,,` in base64, with the authorization id if there is one. */
@@ -151,7 +151,7 @@ class ScramExchange implements SaslExchange {
     const match = /^(c=([^,]+),r=([^,]+)(?:,.*)?),p=([^,]+)$/s.exec(text)
     if (match === null) throw authenticationFailed('Invalid SCRAM client final message format')
     const [, withoutProof = '', binding, finalNonce, proofText = ''] = match
-    // librdkafka before 2.6 writes its own nonce twice. Kafka also compares only the end.
+    // librdkafka before 2.6 writes its own nonce twice. Kafka also compares only the end of the nonce.
     const hasNonce = finalNonce?.endsWith(nonce) === true
     if (!hasNonce || binding !== channelBinding) throw invalidCredentials(this.#name)
     const { hash } = SCRAM_MECHANISMS[this.#name]

@@ -148,7 +148,7 @@ describe('invalid payloads', () => {
     expect(() => codec.decode(bytes)).toThrow(message)
   })
 
-  it('never fails with another error for random bytes', () => {
+  it('throws only payload errors for random bytes', () => {
     fc.assert(
       fc.property(fc.uint8Array({ maxLength: 200 }), (bytes) => {
         try {
@@ -181,7 +181,7 @@ describe('invalid JSON text', () => {
     ['{"f0":1,"f1":[],"f2":null,"g":2}', '2', /R has no field g/],
     ['{"f0":1,"f1":[]}', '{"f0":1,"f1":[]}', /R needs the field f2/],
     ['{"f0":1,}', '}', /key in double quotes/],
-  ])('%s: the error has the place', (text, part, message) => {
+  ])('%s: the error includes the location', (text, part, message) => {
     expect(() => codec.encode(text)).toThrow(
       expect.objectContaining({
         message: expect.stringMatching(message),
@@ -235,7 +235,7 @@ describe('reading one field', () => {
     expect(read(...path)?.(payload)).toBe(text)
   })
 
-  it('fails for payloads that cannot be decoded, also after the field', () => {
+  it('fails for payloads that cannot be decoded, even if the error is after the field', () => {
     for (let length = 0; length < payload.length; length += 1)
       expect(() => read('id')?.(payload.subarray(0, length))).toThrow(/^The payload ends before/)
     expect(() => read('id')?.(Buffer.concat([payload, payload]))).toThrow(/more bytes follow/)
@@ -298,7 +298,7 @@ describe('decoding with another schema', () => {
     )
   })
 
-  it('reads an unreadable union branch only when it occurs', () => {
+  it('fails on an incompatible union branch only if the payload uses it', () => {
     expect(decodeAs(['null', 'string'], 'null', 'null')).toBe('null')
     expect(() => decodeAs(['null', 'string'], 'null', '"a"')).toThrow(/type string, which null cannot read/)
   })

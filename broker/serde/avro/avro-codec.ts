@@ -14,7 +14,7 @@ import { type NamedTypes, parseAvroType } from './parse-avro.ts'
 
 type AvroText = Pick<SchemaText, 'text' | 'references'>
 
-/** `reader` is the schema of the decoded text; by default, `schema`. @throws InvalidSchemaError. */
+/** `reader` is the reader schema. It defaults to the writer schema, `schema`. @throws InvalidSchemaError. */
 export function openAvroCodec(schema: AvroText, reader: AvroText = schema): SchemaCodec {
   const type = parseAvroSchema(schema)
   const read = compileReader(type, reader === schema ? type : parseAvroSchema(reader))
@@ -26,7 +26,7 @@ export function openAvroCodec(schema: AvroText, reader: AvroText = schema): Sche
     decode: (bytes) => readPayload(read, bytes),
     encode: (text) => encodeAvro(type, parseJsonNode(text)),
     describeText: () => avroTextSchema(type),
-    names: () => (reader === schema ? avroNames(type) : null), // the text can have defaults of another reader
+    names: () => (reader === schema ? avroNames(type) : null), // a reader schema can add defaults
     messages: [],
     ...(reader === schema ? { compileField: compileFieldReader } : {}),
   }

@@ -2,10 +2,10 @@ import type { Int64 } from '../../base/int64.ts'
 import { RecordCursor } from '../../wire/record.ts'
 import { PayloadError } from '../payload-error.ts'
 
-/** Maximum number of records inside each other. */
+/** Maximum nesting depth of records. */
 const MAX_DEPTH = 500
 
-/** Maximum number of items without any bytes, such as nulls. Other items have at least one byte. */
+/** Maximum number of zero-length items, such as nulls. Other items have at least one byte. */
 const MAX_EMPTY_ITEMS = 10_000
 
 /**
@@ -36,7 +36,7 @@ export class AvroCursor extends RecordCursor {
     return this.bytes[this.skip(1)] !== 0
   }
 
-  /** Returns the position of the first byte; `position` is then after the last byte. */
+  /** Skips a length-prefixed value, and returns the position of its first byte. */
   readLength(): number {
     const length = this.readVarlong()
     if (length < 0) throw new PayloadError('The payload does not match the schema: a length is negative.')

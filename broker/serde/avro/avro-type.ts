@@ -6,7 +6,7 @@ import type { TimeType } from './logical-time.ts'
 export const PRIMITIVES = ['null', 'boolean', 'int', 'long', 'float', 'double', 'bytes', 'string'] as const
 export type Primitive = (typeof PRIMITIVES)[number]
 
-/** How people read and write the values of a type. */
+/** An Avro logical type. It determines how a value is displayed and entered. */
 export type LogicalType =
   | ({ readonly name: 'decimal' } & DecimalType)
   | ({ readonly name: 'time' } & TimeType)

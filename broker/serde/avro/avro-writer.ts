@@ -8,7 +8,7 @@ export class AvroWriter {
   #bytes = Buffer.allocUnsafe(FIRST_SIZE_BYTES)
   #length = 0
 
-  /** The bytes so far. */
+  /** The bytes written so far. */
   get written(): Buffer {
     return this.#bytes.subarray(0, this.#length)
   }

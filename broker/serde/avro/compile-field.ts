@@ -1,7 +1,7 @@
 /**
- * Compiles a path, such as `['customer', 'name']`, to a function that reads only this value of a payload. The other values
- * are skipped without creating their text, which takes a fraction of the time. They are still checked: the function
- * accepts exactly the payloads that the reader for the whole text accepts.
+ * Compiles a path, such as `['customer', 'name']`, to a function that reads only this value of a payload. The other
+ * values are skipped without converting them to text, which is much faster. They are still checked: the function
+ * accepts exactly the payloads that the full decoder accepts.
  */
 import type { AvroCursor } from './avro-cursor.ts'
 import {
@@ -19,7 +19,7 @@ import {
 import { compileReader } from './compile-reader.ts'
 import { wrapperOf } from './union-text.ts'
 
-/** Reads a whole value. Returns the JSON text at the path, or null if the value does not have this path. */
+/** Consumes a whole value. Returns the JSON text at the path, or null if the value does not have this path. */
 export type AvroFieldReader = (cursor: AvroCursor) => string | null
 
 /** The path contains the keys and indexes of the decoded text. */
@@ -27,11 +27,11 @@ export function compileField(type: AvroType, path: readonly string[]): AvroField
   return new FieldCompiler().compile(type, path)
 }
 
-/** The path of a value that is only skipped. */
+/** Null if the value is skipped. */
 type Path = readonly string[] | null
 
 class FieldCompiler {
-  /** The functions that skip records. A record can contain itself. */
+  /** Caches the skip function of each record type, because records can be recursive. */
   readonly #skippedRecords = new Map<RecordType, AvroFieldReader>()
 
   compile(type: AvroType, path: Path): AvroFieldReader {

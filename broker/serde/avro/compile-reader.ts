@@ -1,7 +1,7 @@
 /**
- * Compiles an Avro schema to a function that converts payloads to JSON text. Numbers keep all digits, and map entries keep
- * their order. With a second schema, the text has the fields of that schema, with the rules of "Schema Resolution" in the
- * Avro specification.
+ * Compiles an Avro schema to a function that converts payloads to JSON text. Numbers keep all digits, and map entries
+ * keep their order. An optional reader schema is applied as described under "Schema Resolution" in the Avro
+ * specification.
  */
 
 import type { Int64 } from '../../base/int64.ts'
@@ -24,7 +24,7 @@ import { wrapperOf } from './union-text.ts'
 /** Reads one value and returns its JSON text. @throws PayloadError; KafkaError for an incomplete payload. */
 export type AvroReader = (cursor: AvroCursor) => string
 
-/** `reader` is the schema of the text; by default, the schema of the payload. */
+/** `reader` is the reader schema. It defaults to the writer schema. */
 export function compileReader(writer: AvroType, reader: AvroType = writer): AvroReader {
   return new Compiler().compile(writer, reader)
 }
@@ -32,7 +32,7 @@ export function compileReader(writer: AvroType, reader: AvroType = writer): Avro
 const NUMBERS = ['int', 'long', 'float', 'double']
 
 class Compiler {
-  /** The functions for records, by both types. A record can contain itself. */
+  /** Caches the read function for each pair of writer and reader types, because records can be recursive. */
   readonly #records = new Map<RecordType, Map<RecordType, AvroReader>>()
 
   compile(writer: AvroType, reader: AvroType): AvroReader {
@@ -60,7 +60,7 @@ class Compiler {
   }
 
   #compileForUnion(writer: AvroType, reader: UnionType): AvroReader {
-    // Types in different namespaces can have the same short name, so the type itself is first.
+    // Types in different namespaces can have the same short name, so prefer an exact match.
     const branch =
       reader.branches.find((one) => one === writer) ??
       reader.branches.find((one) => one.kind === writer.kind && canRead(one, writer)) ??
@@ -180,7 +180,7 @@ function readEntries(read: AvroReader): AvroReader {
   }
 }
 
-/** ASCII characters that stand for themselves in a JSON string. */
+/** ASCII characters that need no escaping in a JSON string. */
 const PLAIN = Uint8Array.from({ length: 256 }, (_, byte) =>
   byte >= 0x20 && byte < 0x80 && byte !== 0x22 && byte !== 0x5c ? 1 : 0,
 )

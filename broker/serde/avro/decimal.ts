@@ -1,4 +1,4 @@
-/** Decimals of Avro: a big-endian two's complement number of `10 ** -scale`. */
+/** Avro decimals: a big-endian two's complement integer, multiplied by `10 ** -scale`. */
 
 export interface DecimalType {
   /** Maximum number of digits. */
@@ -21,7 +21,7 @@ const NUMBER = /^(-?)(\d+)(?:\.(\d+))?(?:[eE]([+-]?\d+))?$/
 /** Limits the exponent, so that a short text cannot become a very long number. */
 const MAX_EXPONENT = 1_000
 
-/** Returns the shortest bytes for a JSON number, or the reason why the type cannot have this value. */
+/** Returns the shortest encoding of a JSON number, or the reason why the value does not fit the type. */
 export function encodeDecimal(text: string, { precision, scale }: DecimalType): Buffer | string {
   const [, sign = '', whole = '', fraction = '', exponentText = '0'] = NUMBER.exec(text) ?? []
   const exponent = Number(exponentText)

@@ -24,14 +24,14 @@ import { hasWrappers, shapesOf } from './union-text.ts'
 const MAX_INT = 2_147_483_647n
 const MAX_LONG = 2n ** 63n - 1n
 
-/** @throws PayloadError with the place of the invalid value. */
+/** @throws PayloadError with the location of the invalid value. */
 export function encodeAvro(type: AvroType, node: JsonNode): Buffer {
   const encoder = new Encoder(true)
   encoder.write(type, node)
   return encoder.written
 }
 
-/** Returns the payload of a default value, at its start. In default values, logical types have no effect. */
+/** Encodes a default value, and returns a cursor at its start. In default values, logical types have no effect. */
 export function encodeDefault(type: AvroType, value: JsonValue): AvroCursor {
   const encoder = new Encoder(false)
   encoder.write(type, parseJsonNode(exactText(value)))
@@ -152,7 +152,7 @@ class Encoder extends AvroWriter {
   }
 }
 
-/** Copies the sign to the additional bytes. */
+/** Sign-extends the value to the fixed size. */
 function padDecimal(bytes: Buffer, sizeBytes: number, node: JsonNode): Buffer {
   if (bytes.length > sizeBytes)
     throw new PayloadError(`The number does not fit into ${sizeBytes} bytes.`, node)
@@ -210,7 +210,7 @@ function branchOfWrapper(
   return entry === undefined || branch === undefined ? undefined : { branch, node: entry.value }
 }
 
-/** Returns the only branch for this JSON value, or the first branch that can have the value. */
+/** Selects the union branch for a JSON value. If there are several candidates, returns the first that fits. */
 function findBranch(union: UnionType, node: JsonNode): AvroType | undefined {
   const candidates = union.branches.filter((branch) => (shapesOf(branch) as string[]).includes(node.kind))
   return candidates.length === 1
@@ -218,7 +218,10 @@ function findBranch(union: UnionType, node: JsonNode): AvroType | undefined {
     : (candidates.find((branch) => couldBe(branch, node)) ?? candidates[0])
 }
 
-/** Compares a record by its fields, and a scalar by its value. Does not check the items of arrays and maps. */
+/**
+ * Returns true if the value may fit the type. Checks a record by its fields, and a scalar by its value. Does not check
+ * the items of arrays and maps.
+ */
 function couldBe(type: AvroType, node: JsonNode): boolean {
   if (type.kind === 'array' || type.kind === 'map' || type.kind === 'union')
     return (shapesOf(type) as string[]).includes(node.kind)

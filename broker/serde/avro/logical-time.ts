@@ -1,4 +1,4 @@
-/** Dates and times of Avro's logical types as text. Values outside of the years 0 to 9999 have no text. */
+/** Formats and parses Avro's date and time types. Only the years 0 to 9999 can be formatted. */
 import { type Int64, toInt64 } from '../../base/int64.ts'
 
 const DAY_SECONDS = 86_400
@@ -6,11 +6,13 @@ const DAY_SECONDS = 86_400
 export interface TimeType {
   /** `local`: a timestamp without a time zone. */
   readonly kind: 'date' | 'time' | 'timestamp' | 'local'
-  /** Number of digits after the second: 3 for milliseconds, 6 for microseconds, 9 for nanoseconds. Not used for dates. */
+  /**
+   * Number of fractional second digits: 3 for milliseconds, 6 for microseconds, 9 for nanoseconds. Not used for dates.
+   */
   readonly digits: number
 }
 
-/** Returns null if the value has no text. */
+/** Returns null if the value is out of range. */
 export function formatTime(value: Int64, { kind, digits }: TimeType): string | null {
   if (kind === 'date') return formatSeconds(Number(value) * DAY_SECONDS)?.slice(0, 10) ?? null
   const { seconds, fraction } = split(value, digits)
@@ -42,7 +44,7 @@ const DATE = /^\d{4}-\d\d-\d\d$/
 const TIME = /^(\d\d:\d\d)(?::(\d\d)(?:\.(\d{1,9}))?)?$/
 const TIMESTAMP = /^(\d{4}-\d\d-\d\d)[T ](\d\d:\d\d)(?::(\d\d)(?:\.(\d{1,9}))?)?(Z|[+-]\d\d:\d\d)?$/
 
-/** Returns null if the text is not a date or time of this type, or if it has too many digits after the second. */
+/** Returns null if the text is not a date or time of this type, or if it has too many fractional second digits. */
 export function parseTime(text: string, { kind, digits }: TimeType): Int64 | null {
   if (kind === 'date') {
     const seconds = DATE.test(text) ? parseSeconds(`${text}T00:00:00`) : null

@@ -1,4 +1,4 @@
-/** Logical types of Avro: how people read and write the values of a type. */
+/** Avro logical types, which determine how values are displayed and entered. */
 import type { JsonValue } from '../exact-json.ts'
 import {
   type AvroType,
@@ -9,7 +9,7 @@ import {
 } from './avro-type.ts'
 import type { TimeType } from './logical-time.ts'
 
-/** The logical types for dates and times, with the types that they are stored in. */
+/** The logical types for dates and times, with their underlying types. */
 const TIME_TYPES: Readonly<Record<string, TimeType & { readonly base: 'int' | 'long' }>> = {
   date: { base: 'int', kind: 'date', digits: 0 },
   'time-millis': { base: 'int', kind: 'time', digits: 3 },

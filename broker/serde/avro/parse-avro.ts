@@ -12,7 +12,7 @@ const MAX_DEPTH = 200
 
 type JsonObject = { readonly [key: string]: JsonValue }
 
-/** The place of a type in the schema. */
+/** The location of a type in the schema. */
 interface Scope {
   readonly path: string
   /** The namespace for names that do not contain a namespace. Empty if there is none. */

@@ -1,6 +1,6 @@
 /**
- * Decides how a value of a union is written as JSON. If the JSON of the value shows its branch, there is no wrapper:
- * `"a"` for `["null", "string"]`. Otherwise, the value has the wrapper of Avro's JSON encoding: `{"long": 5}` for
+ * Decides how a value of a union is written as JSON. If the JSON type identifies its branch, there is no wrapper: `"a"`
+ * for `["null", "string"]`. Otherwise, the value has the wrapper of Avro's JSON encoding: `{"long": 5}` for
  * `["int", "long"]`.
  */
 import { type AvroType, nameOfType, type UnionType } from './avro-type.ts'
@@ -16,7 +16,7 @@ export function shapesOf(type: AvroType): readonly Shape[] {
       return [type.kind]
     case 'int':
     case 'long':
-      // A date that has no text is a number.
+      // An out-of-range date is written as a number.
       return type.logical === undefined ? ['number'] : ['number', 'string']
     case 'float':
     case 'double':
@@ -46,7 +46,7 @@ export function hasWrappers(union: UnionType): boolean {
   return isWrapped
 }
 
-/** Returns the text before the value; a closing brace follows the value. Null without a wrapper. */
+/** Returns the opening part of the wrapper, such as `{"long":`, or null if the value needs no wrapper. */
 export function wrapperOf(union: UnionType, branch: AvroType): string | null {
   return branch.kind === 'null' || !hasWrappers(union) ? null : `{${JSON.stringify(nameOfType(branch))}:`
 }

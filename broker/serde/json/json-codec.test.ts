@@ -28,7 +28,7 @@ describe('the JSON Schema codec', () => {
     ['{"id":1,"items":[{"sku":"a"},{"sku":5}]}', '5', 'The value must be string.'],
     ['{"id":1,"extra":true}', 'true', 'The schema has no extra.'],
     ['{"items":[]}', '{"items":[]}', "The value must have required property 'id'."],
-  ])('%s: the error has the place', (text, part, message) => {
+  ])('%s: the error includes the location', (text, part, message) => {
     const start = text.lastIndexOf(part)
     expect(() => codec.encode(text)).toThrow(
       expect.objectContaining({ message, range: { start, end: start + part.length } }),

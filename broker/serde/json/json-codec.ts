@@ -7,7 +7,7 @@ import { isJson, readText } from '../text-decoder.ts'
 import type { TextSchema } from '../text-schema.ts'
 import { createValidator, draftOf, problemOf } from './schema-draft.ts'
 
-/** Returns the reason why a value is invalid, and its place, or null for a valid value. */
+/** Returns the validation error and its location, or null for a valid value. */
 type Validate = (value: unknown) => { readonly reason: string; readonly path: readonly string[] } | null
 
 export function openJsonCodec(schema: SchemaText): SchemaCodec {
@@ -32,7 +32,7 @@ export function openJsonCodec(schema: SchemaText): SchemaCodec {
   }
 }
 
-/** @throws InvalidSchemaError for a reference without a target. */
+/** @throws InvalidSchemaError for an unresolved reference. */
 function compile({ text, references }: SchemaText): Validate {
   const schema: unknown = JSON.parse(text)
   if (typeof schema === 'boolean')

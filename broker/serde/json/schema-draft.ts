@@ -27,7 +27,7 @@ const META_SCHEMA_URLS: Readonly<Record<SchemaDraft, string>> = {
 const META_SCHEMA_URL =
   /^https?:\/\/json-schema\.org\/(?:draft\/)?(draft-0[467]|2019-09|2020-12)\/(?:schema|meta\/[a-z-]+)#?$/
 
-/** `format` is not checked: the regular expressions of other languages are valid too. */
+/** `format` is not checked: patterns in the regex syntax of other languages must be accepted. */
 const AJV_OPTIONS = { strict: false, validateFormats: false, logger: false } as const
 
 /** Ajv compiles a meta-schema once. This takes tens of milliseconds. */
@@ -40,12 +40,12 @@ export function draftOf(schema: JsonValue, fallback: SchemaDraft = DEFAULT_DRAFT
   return (typeof url === 'string' && draftOfUrl(url)) || fallback
 }
 
-/** True for the drafts in which `$ref` has siblings and tuples have `prefixItems`. */
+/** True for the drafts in which `$ref` can have sibling keywords and tuples have `prefixItems`. */
 export function isModernDraft(draft: SchemaDraft): boolean {
   return draft === '2019-09' || draft === '2020-12'
 }
 
-/** Checks a schema against the meta-schema of its draft. @throws InvalidSchemaError with the place. */
+/** Checks a schema against the meta-schema of its draft. @throws InvalidSchemaError with the error location. */
 export function assertMatchesMetaSchema(schema: unknown, draft: SchemaDraft): void {
   const validate = compiledMetaSchema(draft)
   if (validate(schema)) return

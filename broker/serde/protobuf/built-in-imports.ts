@@ -1,6 +1,6 @@
 /**
- * Files that a schema can import without a reference, as in Confluent's registry. The converter of Kafka Connect uses them
- * for decimals, dates and times. protobufjs has the well-known types of `google/protobuf`.
+ * Files that a schema can import without a reference, as in Confluent's registry. Kafka Connect's converter uses them
+ * for decimals, dates and times. protobufjs provides the well-known types of `google/protobuf`.
  */
 
 const OPTION_TARGETS = ['File', 'Message', 'Field', 'Oneof', 'Enum', 'EnumValue', 'Service', 'Method']

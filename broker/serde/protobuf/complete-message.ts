@@ -2,8 +2,8 @@ import protobuf from 'protobufjs'
 import { shortestFloat } from '../shortest-float.ts'
 
 /**
- * Adds the fields with default values, which Protobuf does not write, so that people and filters see all fields. 32-bit
- * numbers get their shortest text.
+ * Adds the default-valued fields that Protobuf omits, so that users and filters see all fields. Rounds 32-bit floats to
+ * their shortest decimal form.
  */
 export function completeMessage(type: protobuf.Type, json: unknown): unknown {
   const fields = fieldsOf(type)
@@ -13,7 +13,7 @@ export function completeMessage(type: protobuf.Type, json: unknown): unknown {
     if (Object.hasOwn(json, name)) complete[name] = completeField(field, json[name])
     else if (isAlwaysShown) complete[name] = defaultOf(field)
   }
-  // The names of extensions are different.
+  // Extension fields use different names in JSON.
   for (const name of Object.keys(json)) if (!Object.hasOwn(complete, name)) complete[name] = json[name]
   return complete
 }
@@ -24,7 +24,7 @@ interface ShownField {
   readonly isAlwaysShown: boolean
 }
 
-/** protobufjs calculates these properties at each access, which would take most of the time. */
+/** A cache, because protobufjs recalculates these properties on each access, which would dominate the decoding time. */
 const knownFields = new WeakMap<protobuf.Type, readonly ShownField[] | null>()
 
 /** Returns null for a message with its own JSON format. */

@@ -1,13 +1,13 @@
 /**
- * The position of a message in its `.proto` file. Payloads of the schema registry start with it. Example: `[1, 0]` is the
- * first message inside the second message.
+ * The position of a message in its `.proto` file. Payloads in Confluent's wire format start with it. Example: `[1, 0]`
+ * is the first message inside the second message.
  */
 import protobuf from 'protobufjs'
 import { RecordCursor, varintSize, writeVarint } from '../../wire/record.ts'
 import { PayloadError } from '../payload-error.ts'
 import type { ProtoFile } from './parse-protobuf.ts'
 
-/** Maximum number of messages inside each other. */
+/** Maximum nesting depth of messages. */
 const MAX_DEPTH = 100
 
 /** Returns the message and the position after the indexes. @throws PayloadError; KafkaError for an incomplete payload. */
@@ -32,7 +32,7 @@ export function readMessageType(
   return { type, end: cursor.position }
 }
 
-/** Returns the bytes before the message. The first message has the short form: one byte. */
+/** Encodes the message indexes. The first message in the file is encoded as a single byte. */
 export function messageIndexBytes(file: ProtoFile, type: protobuf.Type): Buffer {
   const indexes: number[] = []
   for (let child: protobuf.Type | null = type; child !== null; ) {
@@ -48,7 +48,7 @@ export function messageIndexBytes(file: ProtoFile, type: protobuf.Type): Buffer 
   return bytes
 }
 
-/** Returns all messages of a file, also the messages inside other messages. */
+/** Returns all messages of a file, including nested messages. */
 export function allMessages(types: readonly protobuf.ReflectionObject[]): readonly protobuf.Type[] {
   return messagesIn(types).flatMap((type) => [type, ...allMessages(type.nestedArray)])
 }

@@ -61,7 +61,7 @@ describe('the Protobuf codec', () => {
     expect(decode('0805')).toEqual({ ...EMPTY_PARCEL, id: '5' })
   })
 
-  it('keeps all digits, and shows well-known types as people write them', () => {
+  it('keeps all digits, and shows well-known types in readable form', () => {
     const text = `{"id":9007199254740993,"ratio":0.1,"weight":"NaN","sentAt":"2026-12-24T18:30:00.123456789Z",
       "count":"-9223372036854775808","totals":{"a":"18446744073709551615"},"address":{"city":"Bern"},"label":"AP8="}`
     const bytes = codec.encode(text)
@@ -115,7 +115,7 @@ describe('the Protobuf codec', () => {
     ['{"totals":{"a":1,"b":-1}}', '-1', /totals/],
     ['{"unknown":1}', '1', /unknown/],
     ['{"state":"LOST"}', '"LOST"', /LOST/],
-  ])('%s: the error has the place', (text, part, message) => {
+  ])('%s: the error includes the location', (text, part, message) => {
     const start = text.lastIndexOf(part)
     expect(() => codec.encode(text)).toThrow(
       expect.objectContaining({
@@ -137,13 +137,13 @@ describe('the Protobuf codec', () => {
     expect(codec.compileField?.(path)(payload)).toBe(text)
   })
 
-  it('reads no field of a payload in which another field is invalid', () => {
+  it('fails to read a field if another field is invalid', () => {
     const farFuture = Buffer.from('0008052a0a08808080808080808010', 'hex') // a timestamp of 2^60 seconds
     expect(() => codec.decode(farFuture)).toThrow(/Timestamp/)
     expect(() => codec.compileField?.(['id'])(farFuture)).toThrow(/Timestamp/)
   })
 
-  it('decodes a message as a consumer with another version of the schema', () => {
+  it('decodes a message with a different reader schema', () => {
     const reader = {
       type: 'PROTOBUF',
       text: 'package shop; message Parcel { optional int64 id = 1; }',

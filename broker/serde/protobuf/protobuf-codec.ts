@@ -77,13 +77,13 @@ function findPayloadType(file: ProtoFile, bytes: Buffer): ReturnType<typeof read
       const { $unknowns } = type.decode(bytes)
       if (bytes.length > 0 && $unknowns === undefined) return { type, end: 0 }
     } catch {
-      // The payload has no message without indexes either, so the first error is the reason.
+      // Decoding without indexes failed too, so report the first error.
     }
     throw error
   }
 }
 
-/** The full name without the dot with which protobufjs starts it. */
+/** The full name without the leading dot that protobufjs adds. */
 function nameOf({ fullName }: protobuf.Type): string {
   return fullName.replace(/^\./, '')
 }
@@ -103,8 +103,8 @@ function messageText(type: protobuf.Type, bytes: Buffer): string {
 }
 
 /**
- * Converts only the fields that the path needs, because the conversion takes most of the time. Also converts fields that
- * can have invalid values, such as timestamps: such a payload has no text.
+ * Converts only the fields that the path needs, because the conversion takes most of the time. Also converts fields
+ * that can have invalid values, such as timestamps, so that it rejects the same payloads as `decode`.
  */
 function compileMessageField(path: readonly string[]): (type: protobuf.Type, bytes: Buffer) => string | null {
   const convertedFields = new WeakMap<protobuf.Type, readonly string[]>()
@@ -152,7 +152,7 @@ function encodeMessage(type: protobuf.Type, node: JsonNode): Uint8Array {
   return result
 }
 
-/** Returns the bytes, or the reason why the message cannot have this value. */
+/** Returns the bytes, or the reason why the value does not fit the message type. */
 function tryEncode(type: protobuf.Type, node: JsonNode): Uint8Array | string {
   try {
     return type.encode(protojson.fromJson(type, valueOf(node))).finish()
@@ -163,7 +163,7 @@ function tryEncode(type: protobuf.Type, node: JsonNode): Uint8Array | string {
   }
 }
 
-/** protobufjs does not report the place of an invalid value. So the fields are tested one by one. */
+/** protobufjs does not report the location of an invalid value. So the fields are tested one by one. */
 function findInvalidNode(type: protobuf.Type, node: JsonNode): JsonNode {
   if (node.kind !== 'object' || isWellKnown(type)) return node
   const only = (key: string, value: JsonNode): JsonNode => ({ ...node, entries: [{ key, value }] })

@@ -1,8 +1,9 @@
 import protobuf from 'protobufjs'
 
 /**
- * Returns the names that the ProtoJSON text of the messages can contain: fields and enum values. Returns null if the text
- * can contain strings that are different in the payload: base64, and the names of a field mask or an extension.
+ * Returns the names that the ProtoJSON text of the messages can contain: fields and enum values. Returns null if the
+ * text can contain strings that do not appear literally in the payload: base64, and the names of a field mask or an
+ * extension.
  */
 export function protobufNames(messages: readonly protobuf.Type[]): readonly string[] | null {
   const names = new Set<string>()
@@ -25,7 +26,7 @@ export function messagesUsedBy(messages: readonly protobuf.Type[]): ReadonlySet<
   const used = new Set(messages)
   for (const message of used)
     for (const { resolvedType } of message.fieldsArray)
-      if (resolvedType instanceof protobuf.Type) used.add(resolvedType) // the outer loop continues with it
+      if (resolvedType instanceof protobuf.Type) used.add(resolvedType) // the outer loop also visits it
   return used
 }
 

@@ -1,7 +1,7 @@
 import { errorCode } from './shared-fields.ts'
 import { api, bytes } from './vocabulary.ts'
 
-/** Forwards a request of a client to the controller, together with the principal of the client (KIP-590). */
+/** Forwards a request of a client to the controller, together with the client's principal (KIP-590). */
 export const envelope = api({
   key: 58,
   name: 'Envelope',

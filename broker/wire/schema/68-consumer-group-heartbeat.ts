@@ -1,7 +1,7 @@
 import { errorCode, errorMessage, throttleTimeMs } from './shared-fields.ts'
 import { api, array, int32, string, struct, uuid } from './vocabulary.ts'
 
-/** Joins or leaves a group of the consumer protocol, and keeps the member in the group. */
+/** Joins or leaves a group using the consumer protocol, and keeps the member in the group. */
 export const consumerGroupHeartbeat = api({
   key: 68,
   name: 'ConsumerGroupHeartbeat',

@@ -13,7 +13,7 @@ const assignmentFields = {
   ),
 }
 
-/** Describes groups of the consumer protocol. */
+/** Describes groups using the consumer protocol. */
 export const consumerGroupDescribe = api({
   key: 69,
   name: 'ConsumerGroupDescribe',

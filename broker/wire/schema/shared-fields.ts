@@ -2,7 +2,7 @@ import { int16, int32, type ScalarField, string } from './vocabulary.ts'
 
 /** Fields that most responses have, with the same meaning everywhere. */
 
-/** Delay of the client because of its quota. */
+/** How long the client is throttled because of a quota. */
 export function throttleTimeMs(versions: string): ScalarField {
   return int32(versions, 'Time for which the broker throttles the client because of a quota, in ms.', {
     ignorable: true,

@@ -2,18 +2,18 @@ import { assert } from '../../base/assert.ts'
 import type { ErrorName } from './errors.ts'
 
 /**
- * The functions with which the protocol schemas are defined.
+ * The functions that define protocol schemas.
  *
  * Each file `NN-kebab-name.ts` exports `api({...})` with the request and response of one API key. Files in
- * `records/` export `message({...})` for messages inside records. A field has a type, the versions that have it
- * (`'0-3'`, `'4+'`, `'7'`) and a description of one sentence, with the unit. Fields are in wire order.
+ * `records/` export `message({...})` for messages inside records. Each field has a type, a version range
+ * (`'0-3'`, `'4+'`, `'7'`) and a one-sentence description that states the unit. Fields are in wire order.
  *
  *     throttleTimeMs: int32('1+', 'Delay of the client, ms.', { ignorable: true }),
  *     clusterId: string('8+', 'The cluster id.', { tag: 0, nullable: '8+', default: null }),
  *
  * `scripts/generate-protocol.ts` generates interfaces and codecs in `../generated`, and
- * `docs/reference/protocol.md`. Schemas are not used at run time. A field that a version does not have is read
- * as its default: 0, false, '', an empty array, the zero id, or `default`. Writing another value throws
+ * `docs/reference/protocol.md`. Schemas are not used at run time. If a version lacks a field, the decoder returns
+ * its `default` option or the zero value of its type. Encoding any other value in that version throws
  * UNSUPPORTED_VERSION, unless the field is `ignorable`. A `tag` makes a tagged field, which is omitted when it
  * has its default. Tagged fields come last.
  */
@@ -36,8 +36,7 @@ export type ScalarKind =
 /** Optional properties of a field. */
 export interface FieldOptions {
   /**
-   * The value in versions without the field. Fields with this value can be omitted when writing. `'empty'` for
-   * arrays.
+   * The value in versions without the field. Fields with a default can be omitted when writing. `'empty'` for arrays.
    */
   readonly default?: number | string | boolean | null
   /** Versions in which the value may be null. */
@@ -103,7 +102,7 @@ export interface ApiDefinition {
   readonly response: Fields
 }
 
-/** An API as a schema. */
+/** The schema of an API. */
 export interface ApiSchema extends ApiDefinition {
   readonly kind: 'api'
 }
@@ -121,7 +120,7 @@ export interface MessageDefinition {
   readonly fields: Fields
 }
 
-/** A message outside the request protocol as a schema. */
+/** The schema of a message that is not a request or response, such as a metadata record. */
 export interface MessageSchema extends MessageDefinition {
   readonly kind: 'message'
 }
@@ -131,7 +130,7 @@ export function api(definition: ApiDefinition): ApiSchema {
   return { kind: 'api', ...definition }
 }
 
-/** Declares a message outside the request protocol. */
+/** Declares a message that is not a request or response. */
 export function message(definition: MessageDefinition): MessageSchema {
   return { kind: 'message', ...definition }
 }
@@ -148,10 +147,7 @@ export const int8: DeclareScalar = scalar('int8')
 export const int16: DeclareScalar = scalar('int16')
 /** Signed 32-bit integer. */
 export const int32: DeclareScalar = scalar('int32')
-/**
- * Exact signed 64-bit integer, for values that are stored, returned or displayed and can be any number, such as
- * timestamps.
- */
+/** Signed 64-bit integer with full precision. Use it for values that can exceed 2^53, such as timestamps. */
 export const int64: DeclareScalar = scalar('int64')
 /**
  * Signed 64-bit integer, read as the nearest safe integer. For values such as the fetch offset: the broker

@@ -93,7 +93,7 @@ export interface TopicValues {
   readonly topic: string
   /** Default: 1. */
   readonly partitions?: number
-  /** Values of records without keys, distributed over the partitions in turn. */
+  /** Values of records without keys, distributed over the partitions round-robin. */
   readonly values: readonly string[]
 }
 

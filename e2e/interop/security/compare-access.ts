@@ -1,4 +1,7 @@
-/** Sends each API to two clusters: without ACLs, with the first ACL, and with all required ACLs. Compares every field. */
+/**
+ * Calls each API on Loupe and on Apache Kafka three times: without ACLs, with the first ACL, and with all required
+ * ACLs. Compares every response field.
+ */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { KafkaClient, runtimeWith, systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
@@ -53,8 +56,8 @@ const OTHER_REQUESTS: readonly Request[] = [
 ]
 
 /**
- * Not compared: the login (17, 18, 36) comes before the authorization. Kafka offers telemetry (71, 72) only with a plugin. Loupe
- * rejects all requests for Streams groups (88, 89).
+ * Not compared: the SASL and ApiVersions requests (17, 18, 36) come before authorization. Kafka offers telemetry (71,
+ * 72) only with a plugin. Loupe rejects all requests for Streams groups (88, 89).
  */
 const SKIPPED_KEYS = [17, 18, 36, 71, 72, 88, 89]
 
@@ -142,7 +145,7 @@ async function responsesOf({ open, sasl }: Listeners, trusted: string): Promise<
       const version = row.version ?? handler?.versions.max ?? -1
       const name = `${handler?.api.name} v${version}`
       const connection = await connect()
-      // Each row has the request of its API.
+      // Each row's request matches its API.
       const send = () =>
         connection
           .send(handler?.api as never, row.request(topicId) as never, {

@@ -1,4 +1,4 @@
-/** A temporary realm of MIT Kerberos on 127.0.0.1. */
+/** A temporary MIT Kerberos realm on 127.0.0.1. */
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'

@@ -1,4 +1,4 @@
-/** The fields of the access table that differ between Loupe and Apache Kafka, each with the reason. */
+/** The response fields that are known to differ between Loupe and Apache Kafka, each with the reason. */
 export const KNOWN_DIFFERENCES: readonly (readonly [field: RegExp, reason: string])[] = [
   [/errorMessage$/, 'Loupe has its own error messages.'],
   [

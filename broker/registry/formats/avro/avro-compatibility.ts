@@ -1,6 +1,6 @@
 /**
- * Decides whether a reader's schema can read data of a writer's schema, with the rules of "Schema Resolution" in the Avro
- * specification. The kinds of differences and their paths are those of Avro's `SchemaCompatibility`.
+ * Decides whether a reader's schema can read data written with a writer's schema, with the rules of "Schema Resolution"
+ * in the Avro specification. The kinds of differences and their paths match Avro's `SchemaCompatibility`.
  */
 
 import {
@@ -13,7 +13,7 @@ import {
 } from '../../../serde/avro/avro-type.ts'
 import type { Incompatibility } from '../schema-format.ts'
 
-/** The other types that each type of the reader's schema can read. */
+/** For each reader type, the writer types that can be promoted to it. */
 const PROMOTIONS: Readonly<Partial<Record<AvroType['kind'], readonly AvroType['kind'][]>>> = {
   long: ['int'],
   float: ['int', 'long'],
@@ -27,9 +27,7 @@ export function findReadProblems(reader: AvroType, writer: AvroType): readonly I
 }
 
 class Comparison {
-  /**
-   * Pairs that are being compared. In a recursive type, a pair contains itself. The inner pair is skipped.
-   */
+  /** The reader and writer type pairs that are being compared. Prevents endless recursion in recursive types. */
   readonly #open = new Map<AvroType, Set<AvroType>>()
   /** Pairs without differences. A type that occurs many times is compared once. */
   readonly #compatible = new Map<AvroType, Set<AvroType>>()
@@ -96,7 +94,7 @@ function findWritten({ fields }: RecordType, { name, aliases }: RecordField): Re
   return fields.find((field) => field.name === name) ?? fields.find((field) => aliases.includes(field.name))
 }
 
-/** Namespaces may differ: data does not contain them. */
+/** Namespaces may differ: encoded data does not contain them. */
 function compareNames(
   reader: RecordType | EnumType | FixedType,
   writer: RecordType | EnumType | FixedType,

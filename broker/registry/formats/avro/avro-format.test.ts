@@ -138,7 +138,7 @@ const OTHERS: readonly Pair[] = [
     'recursive types are compared once',
     record([field(['null', 'R'], { default: null })]),
     record([field(['null', 'R'], { default: null }), { name: 'g', type: 'int' }]),
-    // The record inside is the same pair of types, so it has no further difference.
+    // The nested record repeats the same pair of types, so its differences are not reported again.
     'READER_FIELD_MISSING_DEFAULT_VALUE | ok',
   ],
 ]
@@ -148,7 +148,7 @@ describe('the compatibility of Avro schemas', () => {
     expect(verdict(old, next)).toBe(expected)
   })
 
-  it('names the place and the reason', () => {
+  it('reports the location and the reason', () => {
     const old = record([field(record([], { name: 'Inner' }))])
     const next = record([field(record([{ name: 'zip', type: 'int' }], { name: 'Inner' }))])
     expect(avroFormat.findIncompatibilities(parse(old), parse(next))).toEqual([
@@ -160,7 +160,7 @@ describe('the compatibility of Avro schemas', () => {
     ])
   })
 
-  it('needs little time to compare schemas in which types occur many times', () => {
+  it('quickly compares schemas in which types occur many times', () => {
     const levels = Array.from({ length: 60 }, (_, level) => `L${level}`)
     const schema = levels.reduce<Schema>((inner, name, level) => {
       const next = level === 0 ? 'int' : `L${level - 1}`
@@ -190,7 +190,7 @@ describe('an Avro schema', () => {
     ['The default "C" is not a symbol of E.', enumOf(['A'], { default: 'C' })],
     ['Fixed F needs a size in bytes.', fixed(-1)],
     ['int is the name of a primitive type.', record([], { name: 'int' })],
-  ])('is refused with the message: %s', (message, schema) => {
+  ])('is rejected with the message: %s', (message, schema) => {
     expect(() => parse(schema)).toThrow(message)
   })
 

@@ -1,14 +1,14 @@
 /** Finds the names in the text of a valid Avro schema. */
 import { type JsonNode, memberOf } from '../../../serde/json-node.ts'
 
-/** The definition of a named type, a field of a record, or the use of a type by its name. */
+/** The definition of a named type, a field of a record, or a reference to a type. */
 export interface AvroName {
   readonly role: 'record' | 'enum' | 'fixed' | 'field' | 'use'
   readonly fullName: string
   readonly node: JsonNode
 }
 
-/** Returns the names in the order in which a parser reads them. Uses include primitive types. */
+/** Returns the names in the order in which a parser reads them. Type references include primitive types. */
 export function* avroOutline(node: JsonNode | undefined, namespace = ''): Generator<AvroName> {
   if (node?.kind === 'string') yield { role: 'use', fullName: qualify(node.value, namespace), node }
   if (node?.kind === 'array') for (const branch of node.items) yield* avroOutline(branch, namespace)

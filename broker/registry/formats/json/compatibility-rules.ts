@@ -3,9 +3,9 @@ import type { IncompatibilityType } from './incompatibility-type.ts'
 import type { SchemaNode } from './schema-node.ts'
 
 export interface RuleContext {
-  /** Reports a reason why data of the previous schema does not match the next schema. */
+  /** Reports a reason why data written with the previous schema does not match the next schema. */
   report(type: IncompatibilityType, place: string, message: string): void
-  /** Adds the incompatibilities of two inner schemas. */
+  /** Adds the incompatibilities of two subschemas. */
   include(previous: SchemaNode, next: SchemaNode): void
   /** True when `next` accepts the data of `previous`. */
   accepts(previous: SchemaNode, next: SchemaNode): boolean

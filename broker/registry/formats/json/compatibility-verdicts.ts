@@ -1,16 +1,17 @@
 /**
- * Decides which pairs of schemas are compatible. A pair is compatible when the rules report nothing, and all pairs that they
- * include are compatible.
+ * Decides which pairs of schemas are compatible. A pair is compatible when the rules report nothing, and all pairs that
+ * they include are compatible.
  *
- * References make the graph of pairs cyclic. Therefore each pair counts as compatible until the rules find a reason
- * against it. Then the pairs that depend on it are compared again. An incompatible pair
- * never becomes compatible again, so the comparison ends.
+ * References make the graph of pairs cyclic. Therefore each pair counts as compatible until the rules find an
+ * incompatibility. Then the pairs that depend on it are compared again. An incompatible pair never becomes compatible
+ * again, so the comparison terminates.
  */
 import type { CompatibilityRules, RuleContext } from './compatibility-rules.ts'
 import { type SchemaNode, targetOf } from './schema-node.ts'
 
 /**
- * Schemas with more pairs are too complex. A schema of 1 MB with 10,000 linked definitions has 20,000 pairs.
+ * Maximum number of subschema pairs in one comparison. A schema of 1 MB with 10,000 linked definitions has 20,000
+ * pairs.
  */
 export const MAX_PAIRS = 200_000
 
@@ -116,8 +117,8 @@ export class CompatibilityVerdicts {
   }
 
   /**
-   * Returns one node for all unions of the same schemas. Generated schemas can repeat a union of references in every
-   * type. Without this, each combination of these unions has its own pair.
+   * Returns one node for all unions with the same members. Generated schemas can repeat a union of references in every
+   * type. Without this, each combination of these unions would be compared separately.
    */
   #representativeOf(node: SchemaNode): SchemaNode {
     const target = targetOf(node)

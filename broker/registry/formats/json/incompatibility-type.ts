@@ -1,4 +1,4 @@
-/** The names of Confluent's registry for the differences that make two JSON Schemas incompatible (policy STRICT). */
+/** Confluent's names for JSON Schema incompatibilities under the STRICT policy. */
 export type IncompatibilityType =
   | 'SCHEMA_ADDED'
   | 'TYPE_CHANGED'

@@ -10,12 +10,12 @@ export function isJsonObject(value: JsonValue | undefined): value is JsonObject 
   return typeof value === 'object' && value !== null && !Array.isArray(value)
 }
 
-/** Returns the members of an object, and none for other values. */
+/** Returns the members of an object, or an empty list for other values. */
 export function entriesOf(value: JsonValue | undefined): [string, JsonValue][] {
   return isJsonObject(value) ? Object.entries(value) : []
 }
 
-/** Returns the items of an array, and none for other values. */
+/** Returns the items of an array, or an empty list for other values. */
 export function itemsOf(value: JsonValue | undefined): readonly JsonValue[] {
   return Array.isArray(value) ? value : []
 }

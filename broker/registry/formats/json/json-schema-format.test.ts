@@ -82,7 +82,7 @@ describe('an invalid JSON Schema', () => {
       '/type',
     ],
     ['a type of draft 2020-12', `{"$schema":"${DRAFT_2020}","$defs":{"a":{"type":1}}}`, '/$defs/a/type'],
-  ])('is rejected with the place and the problem: %s', (_problem, text, message) => {
+  ])('is rejected with the location and the problem: %s', (_problem, text, message) => {
     const parseText = () => jsonSchemaFormat.parse(text, [])
     expect(parseText).toThrow(InvalidSchemaError)
     expect(parseText).toThrow(message)
@@ -146,7 +146,7 @@ describe('a reference to another JSON Schema', () => {
 })
 
 describe('an incompatibility of JSON Schemas', () => {
-  it('has the place in the new schema and both values', () => {
+  it('reports the location in the new schema and both values', () => {
     const previous = { properties: { 'a/b': { type: 'string', maxLength: 10 } } }
     const next = { properties: { 'a/b': { type: 'string', maxLength: 5 } } }
     expect(incompatibilities(previous, next)).toEqual([
@@ -158,7 +158,7 @@ describe('an incompatibility of JSON Schemas', () => {
     ])
   })
 
-  it('has the name of the reference in its place', () => {
+  it('includes the reference name in its location', () => {
     const previous = { properties: { to: { type: 'object', properties: { zip: { type: 'integer' } } } } }
     const next = { properties: { to: { $ref: 'address.json' } } }
     const found = incompatibilities(previous, next, { 'address.json': ADDRESS })

@@ -13,7 +13,7 @@ export interface ParsedJsonSchema extends ParsedSchema {
   readonly root: SchemaNode
 }
 
-/** Maximum number of nested objects and arrays. The checks use recursion for them. */
+/** Maximum number of nested objects and arrays. This limits the recursion depth. */
 const MAX_NESTING = 200
 
 export const jsonSchemaFormat: SchemaFormat<ParsedJsonSchema> = {
@@ -23,7 +23,7 @@ export const jsonSchemaFormat: SchemaFormat<ParsedJsonSchema> = {
     for (const schema of [text, ...references.map((reference) => reference.text)])
       assertLimitedNesting(schema)
     const json = parseExactJson(text)
-    // The meta-schema expects rounded numbers instead of the strings of exact JSON.
+    // The meta-schema needs plain numbers, but `parseExactJson` returns large numbers as strings.
     assertMatchesMetaSchema(JSON.parse(text), draftOf(json))
     const root = new SchemaLoader(new SchemaDocuments(json, references)).load()
     const compactText = compactJson(text)

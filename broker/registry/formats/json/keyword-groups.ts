@@ -19,7 +19,7 @@ const OBJECT = [
 const NUMBER = ['minimum', 'maximum', 'exclusiveMinimum', 'exclusiveMaximum', 'multipleOf']
 const STRING = ['minLength', 'maxLength', 'pattern']
 
-/** As in Confluent's registry, `format` makes a schema a string before draft 2019-09, also beside `"type": "integer"`. */
+/** As in Confluent's registry, `format` makes a schema a string before draft 2019-09, even with `"type": "integer"`. */
 const EARLIER_GROUPS: KeywordGroups = {
   array: ARRAY,
   object: [...OBJECT, 'propertyNames', 'dependencies'],

@@ -20,7 +20,7 @@ function wideObject(last: object) {
   return { type: 'object', properties }
 }
 
-/** Definitions that refer to each other in a circle. The last one has a property with the type `last`. */
+/** Definitions that refer to each other in a cycle. The last one has a property with the type `last`. */
 function circle(count: number, last: object) {
   const definitions = membersOf(count, (index) => {
     const next = { $ref: `#/definitions/d${(index + 1) % count}` }
@@ -60,7 +60,7 @@ function referenceChain(end: object) {
   return { $ref: '#/definitions/d0', definitions: { ...definitions, [`d${count}`]: end } }
 }
 
-// Each schema has about 1 MB. A comparison in quadratic time would exceed the time limit of the tests.
+// Each schema is about 1 MB. A comparison in quadratic time would exceed the time limit of the tests.
 describe('a large JSON Schema', () => {
   it.each([
     ['properties', wideObject(TEXT), wideObject(NUMBER), 'TYPE_CHANGED', '/properties/property14999'],
@@ -93,9 +93,8 @@ describe('a large JSON Schema', () => {
     expect(jsonSchemaFormat.findIncompatibilities(from, to)).toMatchObject([{ type, path }])
   })
 
-  it('is incompatible when it has too many pairs of parts', () => {
-    // The lengths of the circles have no common divisor, so each definition is compared with all definitions of
-    // the other circle.
+  it('is incompatible when it has too many subschema pairs', () => {
+    // The cycle lengths are coprime, so each definition is compared with every definition in the other cycle.
     const [previous, next] = [parse(circle(997, TEXT)), parse(circle(1000, TEXT))]
     expect(jsonSchemaFormat.findIncompatibilities(previous, next)).toMatchObject([
       { message: expect.stringContaining('too complex') },

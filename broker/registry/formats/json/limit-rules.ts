@@ -1,4 +1,4 @@
-/** Rules for limits such as `maxLength`: a schema may remove a limit or make it wider. */
+/** Rules for limits such as `maxLength`: a schema may remove or relax a limit. */
 import type { JsonValue } from '../../../serde/exact-json.ts'
 import type { RuleContext } from './compatibility-rules.ts'
 import type { IncompatibilityType } from './incompatibility-type.ts'
@@ -72,7 +72,7 @@ export function compareLimits(
 interface Limits {
   readonly previous: JsonValue | undefined
   readonly next: JsonValue | undefined
-  /** The place of the next schema. */
+  /** The location in the new schema, as a JSON pointer. */
   readonly place: string
 }
 

@@ -1,13 +1,12 @@
-/** Finds a compatible partner in one union for each member of another union. */
+/** Bipartite matching: pairs each member of one union with a compatible member of another union. */
 
-/**
- * Maximum number of compared member pairs. In larger unions, only members with the same text can be partners.
- */
+/** Maximum number of compared member pairs. In larger unions, only members with identical JSON are matched. */
 const MAX_MEMBER_PAIRS = 100_000
 
 /**
- * Returns the size of the largest matching, in which each member has at most one compatible partner. The keys are the texts of the
- * members. Members with the same text come first, because most members of a new version are unchanged.
+ * Returns the size of the largest matching, in which each member has at most one compatible partner. The keys are the
+ * members' JSON text. Members with the same text are matched first, because most members of a new version are
+ * unchanged.
  */
 export function maximumMatching<Member>(
   previous: ReadonlyMap<string, Member>,
@@ -29,7 +28,7 @@ export function maximumMatching<Member>(
     candidates.set(text, found)
     return found
   }
-  /** Finds a partner for a member. If necessary, gives other members another partner. */
+  /** Finds a partner for a member. If necessary, reassigns other members (an augmenting path). */
   const assign = (text: string, visited: Set<string>): boolean => {
     const member = previous.get(text)
     if (member === undefined) return false

@@ -1,6 +1,6 @@
 /**
- * Rules for objects. The content model decides about new and removed properties. An open model allows every further
- * property, a closed model allows none, and a partially open model has a schema for them.
+ * Rules for objects. The content model determines whether properties can be added or removed. An open model allows any
+ * additional property, a closed model allows none, and a partially open model has a schema for them.
  */
 
 import type { RuleContext } from './compatibility-rules.ts'

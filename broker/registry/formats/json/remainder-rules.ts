@@ -10,7 +10,7 @@ import type { SchemaNode } from './schema-node.ts'
 export interface RemainderRule {
   /** The incompatibility when the next schema forbids the values. */
   readonly removed: IncompatibilityType
-  /** The incompatibility when only the next schema has a schema for the values. */
+  /** The incompatibility to report when only the new schema constrains these values. */
   readonly narrowed: IncompatibilityType
 }
 

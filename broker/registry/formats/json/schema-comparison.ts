@@ -6,7 +6,7 @@ import { type SchemaNode, targetOf } from './schema-node.ts'
 
 type SchemaNodes = readonly [previous: SchemaNode, next: SchemaNode]
 
-/** Returns each incompatibility once, also when several references lead to it. */
+/** Returns each incompatibility once, even when several references lead to it. */
 export function compareNodes(
   rules: CompatibilityRules,
   previous: SchemaNode,

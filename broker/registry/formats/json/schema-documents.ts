@@ -31,9 +31,9 @@ const DATA_KEYWORDS: ReadonlySet<string> = new Set(['const', 'enum', 'default', 
 export class SchemaDocuments {
   readonly root: SchemaLocation
   readonly #documentByName = new Map<string, SchemaDocument>()
-  /** The documents by URI. For searched documents, also the schemas that have an identifier or an anchor. */
+  /** The documents by URI. Scanning a document adds its subschemas that have an `$id` or an anchor. */
   readonly #locationByUri = new Map<string, SchemaLocation>()
-  /** Most schemas have no identifiers, so `resolve` searches for them only when a reference needs one. */
+  /** Documents not yet scanned for `$id` and anchors. Most have none, so `resolve` scans them only on demand. */
   readonly #unsearched: SchemaDocument[] = []
 
   constructor(json: JsonValue, references: readonly ReferencedSchema[]) {
@@ -115,7 +115,7 @@ export function childAt(
   key: string,
 ): SchemaLocation | undefined {
   if (typeof json !== 'object' || json === null || !Object.hasOwn(json, key)) return undefined
-  const child = (json as JsonObject)[key] // also an item of an array
+  const child = (json as JsonObject)[key] // also works for arrays
   if (child === undefined) return undefined
   return { json: child, place: pointerTo(place, key), base: baseOf(child, base, document.draft), document }
 }

@@ -14,7 +14,7 @@ type MutableNode = { -readonly [Key in keyof SchemaNode]: SchemaNode[Key] }
 const REFERENCE_KEYWORDS = ['$ref']
 const MODERN_REFERENCE_KEYWORDS = ['$ref', '$dynamicRef', '$recursiveRef']
 
-/** The shape of a node until `load` reaches it. */
+/** A placeholder until `load` processes the node. */
 const PENDING_SHAPE: SchemaShape = { kind: 'any' }
 
 /**
@@ -30,7 +30,7 @@ export class SchemaLoader {
     this.#documents = documents
   }
 
-  /** @throws InvalidSchemaError for a reference without a target, a loop of references, and an invalid pattern. */
+  /** @throws InvalidSchemaError for an unresolved reference, a reference cycle or an invalid pattern. */
   load(): SchemaNode {
     const root = this.#nodeAt(this.#documents.root)
     for (let next = this.#pending.pop(); next !== undefined; next = this.#pending.pop()) {
@@ -90,7 +90,7 @@ function assertValidPatterns({ place, keywords }: SchemaNode): void {
   throw new InvalidSchemaError(`${place || 'The schema'} has an invalid regular expression: ${invalid}`)
 }
 
-/** Lets each reference point at a schema that is not a reference. */
+/** Points each reference directly at its final target. */
 function shortenReferenceChains(nodes: Iterable<MutableNode>): void {
   const shortened = new Set<SchemaNode>()
   for (const start of nodes) {

@@ -1,6 +1,6 @@
 /**
- * A JSON Schema as the compatibility rules see it: each schema has one shape. A schema with keywords of several shapes,
- * such as `enum` beside `type`, is an `allOf` of them.
+ * A JSON Schema as the compatibility rules see it: each schema has one shape, such as string, object or enum. A schema
+ * with keywords of several shapes, such as `enum` beside `type`, is an `allOf` of them.
  */
 import type { JsonValue } from '../../../serde/exact-json.ts'
 import type { JsonObject } from './json-reader.ts'
@@ -30,7 +30,9 @@ export interface CombinedShape {
   readonly kind: 'combined'
   readonly criterion: CombinedCriterion
   readonly members: readonly SchemaNode[]
-  /** True for the parts of one schema since draft 2019-09. In a union, each part counts as a member. */
+  /**
+   * True if this node combines the parts of one schema (draft 2019-09 or later). Unions flatten it into these parts.
+   */
   readonly isUnwrapped?: boolean
 }
 

@@ -10,7 +10,7 @@ import type { SubschemaReader } from './subschema-reader.ts'
 const CRITERIA: readonly CombinedCriterion[] = ['allOf', 'anyOf', 'oneOf']
 const CONDITION_KEYWORDS = ['if', 'then', 'else']
 
-/** A schema, with the reader for its inner schemas. */
+/** A schema, with the reader for its subschemas. */
 export interface SchemaSource {
   readonly place: string
   readonly keywords: JsonObject
@@ -87,6 +87,6 @@ function shapeOfType(type: string, { keywords, reader }: SchemaSource): SchemaSh
     case 'null':
       return { kind: type }
     default:
-      return { kind: 'any' } // an unknown type in a referenced schema, which is unchecked
+      return { kind: 'any' } // referenced schemas are not validated, so the type can be unknown
   }
 }

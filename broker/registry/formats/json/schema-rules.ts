@@ -34,13 +34,13 @@ export function compareSchemas(context: RuleContext, previous: SchemaNode, next:
       `The value changes from ${before.value} to ${after.value}.`,
     )
   } else if (before.kind === 'not' && after.kind === 'not') {
-    // A schema that forbids less accepts more.
+    // `not` reverses the direction: the less it excludes, the more the schema accepts.
     if (context.accepts(after.schema, before.schema)) return
     context.report('NOT_TYPE_EXTENDED', next.place, 'The new schema forbids more values.')
   } else if (before.kind !== after.kind) compareKinds(context, previous, next)
 }
 
-/** Differences that the policy LENIENT accepts. */
+/** Differences that the LENIENT policy accepts. */
 const LENIENT: ReadonlySet<IncompatibilityType> = new Set<IncompatibilityType>([
   'ADDITIONAL_PROPERTIES_REMOVED',
   'ADDITIONAL_PROPERTIES_NARROWED',
@@ -50,7 +50,7 @@ const LENIENT: ReadonlySet<IncompatibilityType> = new Set<IncompatibilityType>([
   'PROPERTY_REMOVED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL',
 ])
 
-/** Compares two schemas with the policy LENIENT. */
+/** Compares two schemas with the LENIENT policy. */
 export function compareLeniently(context: RuleContext, previous: SchemaNode, next: SchemaNode): void {
   const report: RuleContext['report'] = (type, place, message) => {
     if (!LENIENT.has(type)) context.report(type, place, message)

@@ -1,4 +1,4 @@
-/** Reads the schemas in the keywords of one schema. */
+/** Reads the subschemas of one schema. */
 
 import { isModernDraft } from '../../../serde/json/schema-draft.ts'
 import { isJsonObject } from './json-reader.ts'
@@ -23,8 +23,8 @@ export class SubschemaReader {
   }
 
   /**
-   * Returns the schema of all further values. Returns true if they can have any value, and false if they are
-   * not allowed.
+   * Returns the schema of additional properties or items. Returns true if they can have any value, and false if they
+   * are not allowed.
    */
   remainder(keyword: string): SchemaNode | boolean {
     const child = childAt(this.#location, keyword)

@@ -1,6 +1,6 @@
 /**
- * Rules for `oneOf`, `anyOf` and `allOf`. Sum types (`oneOf`, `anyOf`) may get more members, product types (`allOf`) may
- * get fewer. The members can be in any order.
+ * Rules for `oneOf`, `anyOf` and `allOf`. Sum types (`oneOf`, `anyOf`) may gain members. Product types (`allOf`) may
+ * lose members. The members can be in any order.
  */
 import { sortedJson } from '../../../serde/exact-json.ts'
 import type { RuleContext } from './compatibility-rules.ts'
@@ -14,7 +14,7 @@ const distinctMembersByShape = new WeakMap<CombinedShape, ReadonlyMap<string, Sc
 export interface CombinedPair {
   readonly before: CombinedShape
   readonly after: CombinedShape
-  /** The place of the next schema. */
+  /** The location in the new schema, as a JSON pointer. */
   readonly place: string
 }
 
@@ -49,7 +49,7 @@ export function membersOf({ members }: CombinedShape): readonly SchemaNode[] {
   )
 }
 
-/** True when the next criterion can reject data that the previous one accepts. */
+/** True when the new combining keyword (`oneOf`, `anyOf` or `allOf`) can reject data that the previous one accepts. */
 function isCriterionNarrowed(before: CombinedShape, after: CombinedShape): boolean {
   if (before.criterion === after.criterion || after.criterion === 'anyOf') return false
   const [hasOneBefore, hasOneAfter] = [membersOf(before).length === 1, membersOf(after).length === 1]
@@ -57,7 +57,7 @@ function isCriterionNarrowed(before: CombinedShape, after: CombinedShape): boole
   return !(hasOneAfter && before.criterion === 'allOf')
 }
 
-/** Returns the members without duplicates, by their text. */
+/** Returns the distinct members, keyed by their JSON text. */
 function distinctMembers(shape: CombinedShape): ReadonlyMap<string, SchemaNode> {
   const known = distinctMembersByShape.get(shape)
   if (known !== undefined) return known

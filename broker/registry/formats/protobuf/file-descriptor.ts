@@ -14,7 +14,7 @@ import descriptor, {
 import type { ProtoFile } from '../../../serde/protobuf/parse-protobuf.ts'
 import { InvalidSchemaError } from '../../../serde/schema-source.ts'
 
-/** The names of `FieldDescriptorProto.Type`. Messages, groups and enums have the name of their type. */
+/** The names of `FieldDescriptorProto.Type`. Messages, groups and enums use their type name instead. */
 const SCALARS: Readonly<Record<number, string>> = {
   1: 'double',
   2: 'float',
@@ -44,7 +44,7 @@ export function isFileDescriptor(text: string): boolean {
 export function descriptorToText(base64: string): string {
   let file: IFileDescriptorProto
   try {
-    // The type decodes its own messages.
+    // The decoded message has the type that decoded it.
     file = descriptor.FileDescriptorProto.decode(Buffer.from(base64, 'base64')) as IFileDescriptorProto
   } catch (error) {
     throw new InvalidSchemaError('The schema is neither a .proto file nor a serialized descriptor.', {

@@ -1,5 +1,5 @@
 /**
- * Finds changes of a `.proto` file after which old data is lost or misread. The rules, the kinds and the paths are those of
+ * Finds changes of a `.proto` file after which old data is lost or misread. The rules, the kinds and the paths match
  * Confluent's registry, which follow "Updating a Message Type" in the Protocol Buffers documentation. Unlike
  * Confluent's registry, Loupe does not compare messages of the same package in imported files again.
  */
@@ -131,7 +131,7 @@ class Comparison {
   }
 
   /**
-   * Compares the labels of numeric fields, because a packed list of numbers has another encoding than one
+   * Compares the labels of numeric fields, because a packed list of numbers is encoded differently from a single
    * number. Ignores fields without a label.
    */
   #compareLabels(previous: protobuf.Field, next: protobuf.Field, path: string): readonly Incompatibility[] {
@@ -169,7 +169,7 @@ function findRemoval(
   ]
 }
 
-/** Fields that could be set together before must not exclude each other. */
+/** Fields that could be set together before must not become mutually exclusive. */
 function compareOneofs(
   previous: protobuf.Type,
   next: protobuf.Type,
@@ -204,7 +204,7 @@ function kindOf(field: protobuf.Field): 'map' | 'message' | 'scalar' {
 }
 
 function encodingOf({ resolvedType, type }: protobuf.Field): string {
-  // The text can contain the name of the message with or without its parents.
+  // The schema can use the qualified or the short message name.
   if (resolvedType instanceof protobuf.Type) return resolvedType.name
   return ENCODING[resolvedType instanceof protobuf.Enum ? 'enum' : type] ?? type
 }

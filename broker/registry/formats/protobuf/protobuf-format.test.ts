@@ -165,7 +165,7 @@ describe('the compatibility of Protobuf schemas', () => {
     expect(verdict(old, next)).toBe(expected)
   })
 
-  it('names the place and the reason', () => {
+  it('reports the location and the reason', () => {
     const [old, next] = [message('int32 a = 7;'), message('string a = 7;')].map((text) =>
       protobufFormat.parse(text, []),
     )
@@ -193,7 +193,7 @@ describe('a Protobuf schema', () => {
     ['The import address.proto has no reference.', file('import "address.proto";')],
     ['no such Type or Enum', message('Missing f = 1;')],
     ['duplicate id 1', message('int32 a = 1; int32 b = 1;')],
-  ])('is refused with the message: %s', (text, schema) => {
+  ])('is rejected with the message: %s', (text, schema) => {
     expect(() => protobufFormat.parse(schema, [])).toThrow(text)
   })
 
@@ -204,7 +204,7 @@ describe('a Protobuf schema', () => {
     expect(protobufFormat.parse(text, [address]).file.types.map(({ name }) => name)).toEqual(['M'])
   })
 
-  it('has the same identity with other comments and white space', () => {
+  it('keeps its identity when comments or white space change', () => {
     const [first, second] = [message('int32 a = 1;'), message('\n  // The number.\n  int32 a = 1;\n')]
     expect(protobufFormat.parse(second ?? '', []).identity).toBe(
       protobufFormat.parse(first ?? '', []).identity,

@@ -1,6 +1,6 @@
 import { message, string } from '../vocabulary.ts'
 
-/** Key of a group of the consumer protocol. */
+/** Key of a group using the consumer protocol. */
 export const consumerGroupMetadataKey = message({
   name: 'ConsumerGroupMetadataKey',
   doc: 'Key of a group of the consumer protocol.',

@@ -1,6 +1,6 @@
 import { clampedInt64, int32, message } from '../vocabulary.ts'
 
-/** A group of the consumer protocol. */
+/** A group using the consumer protocol. */
 export const consumerGroupMetadataValue = message({
   name: 'ConsumerGroupMetadataValue',
   doc: 'A group of the consumer protocol.',

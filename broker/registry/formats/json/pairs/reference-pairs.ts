@@ -1,4 +1,4 @@
-/** Pairs with `$ref`, also recursive ones. */
+/** Pairs with `$ref`, including recursive ones. */
 import { closed, INTEGER, NULL, NUMBER, open, type SchemaPairRow, TEXT } from './schema-pair.ts'
 
 const ref = (name: string) => ({ $ref: `#/definitions/${name}` })
@@ -12,7 +12,7 @@ const referring = (definition: unknown, keywords = {}) =>
 const tree = (name: unknown, keywords = {}) =>
   closed({ name, children: { type: 'array', items: { $ref: '#' } } }, keywords)
 
-/** A linked list over two definitions. */
+/** A linked list built from two definitions. */
 const chain = (value: unknown) => ({
   ...ref('a'),
   definitions: { a: closed({ b: ref('b') }), b: closed({ a: ref('a'), value }) },

@@ -1,8 +1,8 @@
-/** The row type of the tables of schema pairs, and short forms for their schemas. */
+/** The row type of the compatibility test tables, and shorthands to build their schemas. */
 
 /**
- * A rule, two versions of a schema, and why the versions are incompatible: first for data of the old version with the new
- * schema (backward), then for data of the new version with the old schema (forward). An empty text means compatible.
+ * A test case: its name, the old schema, the new schema, the expected backward incompatibilities, and the expected
+ * forward incompatibilities. An empty string means compatible.
  */
 export type SchemaPairRow = readonly [
   rule: string,
@@ -20,17 +20,17 @@ export const INTEGER = { type: 'integer' } as const
 export const FLAG = { type: 'boolean' } as const
 export const NULL = { type: 'null' } as const
 
-/** An object that allows further properties. */
+/** An object that allows additional properties. */
 export function open(properties: object, keywords: object = {}): Schema {
   return { type: 'object', properties, ...keywords }
 }
 
-/** An object that allows no further properties. */
+/** An object that allows no additional properties. */
 export function closed(properties: object, keywords: object = {}): Schema {
   return open(properties, { additionalProperties: false, ...keywords })
 }
 
-/** An object whose further properties match a schema. */
+/** An object whose additional properties match a schema. */
 export function partial(properties: object, further: Schema, keywords: object = {}): Schema {
   return open(properties, { additionalProperties: further, ...keywords })
 }
