@@ -175,13 +175,13 @@ export const acls = {
     errors: ['not-connected', 'timeout', 'broker-error'],
   }),
   matrix: query({
-    doc: 'Decides about all operations for each principal and resource. Fails with `unsupported` if the ACLs cannot be listed.',
+    doc: 'Computes the permitted operations for each principal and resource. Fails with `unsupported` if the ACLs cannot be listed.',
     input: z.object({ connectionId: ConnectionId, question: MatrixQuestion }),
     output: z.array(MatrixRow),
     errors: ['unsupported', 'not-connected', 'timeout', 'broker-error'],
   }),
   ask: query({
-    doc: 'Decides with the current ACLs whether a principal may use an operation. Fails with `unsupported` if the ACLs cannot be listed.',
+    doc: 'Checks whether the current ACLs allow a principal to perform an operation. Fails with `unsupported` if the ACLs cannot be listed.',
     input: z.object({ connectionId: ConnectionId, question: AccessQuestion }),
     output: AccessAnswer,
     errors: ['unsupported', 'not-connected', 'timeout', 'broker-error'],

@@ -37,7 +37,7 @@ export function createClient<C extends Contract>(contract: C, transport: Transpo
     isClosed = true
     const pending = [...calls.values()]
     calls.clear()
-    for (const call of pending) call.onError(disconnected())
+    for (const call of pending) call.onError(disconnectedError())
     for (const listener of closeListeners) listener()
   })
 
@@ -92,12 +92,12 @@ interface CallArguments {
 function callOnce(machinery: CallMachinery, target: Target, args: CallArguments): Promise<unknown> {
   const { transport, calls } = machinery
   return new Promise((resolve, reject) => {
-    if (machinery.isClosed()) return reject(disconnected())
-    if (args.signal?.aborted) return reject(cancelled())
+    if (machinery.isClosed()) return reject(disconnectedError())
+    if (args.signal?.aborted) return reject(cancelledError())
     const onAbort = () => {
       calls.delete(id)
       transport.send({ type: 'cancel', id })
-      reject(cancelled())
+      reject(cancelledError())
     }
     const settle = (action: () => void) => {
       calls.delete(id)
@@ -121,8 +121,8 @@ async function* openStream(
   args: CallArguments,
 ): AsyncGenerator<unknown> {
   const { transport, calls } = machinery
-  if (machinery.isClosed()) throw disconnected()
-  if (args.signal?.aborted) throw cancelled()
+  if (machinery.isClosed()) throw disconnectedError()
+  if (args.signal?.aborted) throw cancelledError()
   const credit = (target.entry.kind === 'stream' ? target.entry.maxUnread : undefined) ?? STREAM_CREDIT
   const buffer: unknown[] = []
   let failure: AppError | null = null
@@ -146,7 +146,7 @@ async function* openStream(
     },
   })
   const onAbort = () => {
-    failure = cancelled()
+    failure = cancelledError()
     isDone = true
     buffer.length = 0
     notify()
@@ -161,14 +161,14 @@ async function* openStream(
     credit,
   })
   try {
-    let consumed = 0
+    let consumedCount = 0
     while (true) {
       while (buffer.length > 0) {
         yield buffer.shift()
-        consumed += 1
-        if (consumed >= credit / 2 && !isDone) {
-          transport.send({ type: 'credit', id, credit: consumed })
-          consumed = 0
+        consumedCount += 1
+        if (consumedCount >= credit / 2 && !isDone) {
+          transport.send({ type: 'credit', id, credit: consumedCount })
+          consumedCount = 0
         }
       }
       if (failure !== null) throw failure
@@ -200,12 +200,12 @@ function dispatch(calls: Map<number, PendingCall>, message: HostMessage): void {
   }
 }
 
-function disconnected(): AppError {
+function disconnectedError(): AppError {
   return new AppError('disconnected', 'The connection to Loupe was lost. Reload to connect again.', {
     isRetriable: true,
   })
 }
 
-function cancelled(): AppError {
+function cancelledError(): AppError {
   return new AppError('cancelled', 'The call was cancelled.')
 }

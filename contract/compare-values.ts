@@ -17,8 +17,8 @@ export function compareValues(left: string, right: string): number {
     return order(Number(left), Number(right))
   }
   const scale = Math.min(a.exponent, b.exponent)
-  const scaled = (value: Decimal) => value.digits * 10n ** BigInt(value.exponent - scale)
-  return order(scaled(a), scaled(b))
+  const scaleDigits = (value: Decimal) => value.digits * 10n ** BigInt(value.exponent - scale)
+  return order(scaleDigits(a), scaleDigits(b))
 }
 
 function order<T extends string | number | bigint>(left: T, right: T): number {

@@ -337,7 +337,7 @@ export const connections = {
     errors: ['invalid-input'],
   }),
   test: stream({
-    doc: 'Tests a connection step by step, without saving it. Each item is the result of one step. With an id, missing secrets are those of the saved connection.',
+    doc: 'Tests a connection step by step, without saving it. Each item is the result of one step. With an id, omitted secrets are taken from the saved connection.',
     input: z.object({
       id: ConnectionId.optional(),
       bootstrapServers: BootstrapServers,

@@ -409,7 +409,7 @@ export const messages = {
     errors: ['not-connected', 'not-found', 'invalid-input'],
   }),
   get: query({
-    doc: 'One record. A large value is cut. Fails with `not-found` when the record was deleted, or when the topic was deleted and created again.',
+    doc: 'One record. A large value is truncated. Fails with `not-found` when the record was deleted, or when the topic was deleted and created again.',
     input: RecordInput,
     output: RecordDetail,
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error'],

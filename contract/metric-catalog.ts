@@ -39,7 +39,7 @@ const VERIFICATION = 'kafka.server:type=AddPartitionsToTxnManager,name=Verificat
 const COLLECTORS = 'java.lang:type=GarbageCollector,name=*'
 
 type Origin = Pick<MetricDefinition, 'source' | 'prometheus'>
-const combined =
+const metricFactory =
   (combine: MetricDefinition['combine']) =>
   (title: string, unit: MetricUnit, origin: Origin = {}): MetricDefinition => ({
     title,
@@ -47,9 +47,9 @@ const combined =
     combine,
     ...origin,
   })
-const sum = combined('sum')
-const max = combined('max')
-const min = combined('min')
+const sum = metricFactory('sum')
+const max = metricFactory('max')
+const min = metricFactory('min')
 const gauge = (mbean: string, more: Partial<MBeanSource> = {}): Origin => ({
   source: { mbean, attribute: 'Value', ...more },
 })

@@ -141,7 +141,7 @@ export const metrics = {
     errors: ['unsupported', 'invalid-input'],
   }),
   samples: query({
-    doc: 'All samples of a range as time, metric, node, item and value. Above 50,000 rows, means of `stepMs` replace them.',
+    doc: 'All samples of a range as time, metric, node, item and value. Above 50,000 rows, returns one mean per `stepMs`.',
     input: Range,
     output: z.object({
       stepMs: z.number().nullable(),
@@ -156,7 +156,7 @@ export const metrics = {
     errors: ['unsupported'],
   }),
   events: query({
-    doc: 'The latest 200 events and changes of the user in a range, oldest first.',
+    doc: 'The latest 200 cluster events and user actions in a range, oldest first.',
     input: Range,
     output: z.array(MetricEvent),
     errors: ['unsupported'],
@@ -225,7 +225,7 @@ export const metrics = {
     errors: ['broker-error', 'invalid-input'],
   }),
   exportRules: query({
-    doc: 'The enabled rules as a rule file of Prometheus.',
+    doc: 'The enabled rules as a Prometheus rule file.',
     input: Connection,
     output: z.object({ yaml: z.string() }),
     errors: [],

@@ -209,7 +209,7 @@ export const producing = {
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error'],
   }),
   startRun: mutation({
-    doc: 'Starts a run in the host; it continues when the page closes. Each topic can have one run at a time.',
+    doc: 'Starts a bulk produce run; it continues when the window closes. Each topic can have one run at a time.',
     input: RunInput,
     output: z.object({ id: z.string(), jobId: z.string() }),
     errors: [...sendErrors, 'already-exists'],

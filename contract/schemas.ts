@@ -190,7 +190,7 @@ export const GroupBehind = z.object({
 })
 export type GroupBehind = z.infer<typeof GroupBehind>
 
-const OfSubject = z.object({ connectionId: ConnectionId, subject: SubjectName })
+const SubjectInput = z.object({ connectionId: ConnectionId, subject: SubjectName })
 
 /** The `schemas` service. Registry errors carry their `error_code` in `detail.registryError`. */
 export const schemas = {
@@ -214,19 +214,19 @@ export const schemas = {
   }),
   versions: query({
     doc: 'All versions of a subject, newest first, including soft-deleted versions.',
-    input: OfSubject,
+    input: SubjectInput,
     output: z.array(SchemaVersion),
     errors: ['unsupported', 'not-found', 'not-connected', 'timeout', 'broker-error'],
   }),
   compare: query({
     doc: 'The fields of a version, and their differences from another version. Null compares with an empty schema.',
-    input: OfSubject.extend({ from: z.number().int().nullable(), to: z.number().int() }),
+    input: SubjectInput.extend({ from: z.number().int().nullable(), to: z.number().int() }),
     output: z.object({ fields: z.array(SchemaField), changes: z.array(FieldChange) }),
     errors: ['unsupported', 'not-found', 'not-connected', 'timeout', 'broker-error'],
   }),
   usage: query({
     doc: 'Where a subject is used: the references in both directions, its topics, and the groups that have not read all of their records.',
-    input: OfSubject,
+    input: SubjectInput,
     output: z.object({
       references: z.array(SchemaReference),
       referencedBy: z.array(z.object({ subject: SubjectName, version: z.number().int() })),
@@ -237,13 +237,13 @@ export const schemas = {
   }),
   check: query({
     doc: 'Checks a draft against all versions of the subject, for all levels. Nothing is registered. A subject that does not exist has no versions.',
-    input: OfSubject.extend({ draft: SchemaText }),
+    input: SubjectInput.extend({ draft: SchemaText }),
     output: DraftCheck,
     errors: ['unsupported', 'not-connected', 'timeout', 'broker-error'],
   }),
   impact: stream({
     doc: 'Reads the newest records of the topics of the subject with a draft. Sends the result so far several times per second.',
-    input: OfSubject.extend({ draft: SchemaText, recordCount: z.number().int().min(1).max(10_000) }),
+    input: SubjectInput.extend({ draft: SchemaText, recordCount: z.number().int().min(1).max(10_000) }),
     item: DraftImpact,
     errors: ['unsupported', 'invalid-input', 'not-connected', 'timeout', 'broker-error'],
   }),

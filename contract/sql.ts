@@ -118,7 +118,7 @@ const errors = [
   'broker-error',
   'unsupported',
 ] as const
-const Nothing = z.object({})
+const EmptyObject = z.object({})
 
 /** The `sql` service. `detail.offset` of an error is its character offset in the statement, if known. */
 export const sql = {
@@ -166,7 +166,7 @@ export const sql = {
   }),
   catalog: query({
     doc: 'The tables `kafka.*`, and up to 1,000 files that queries can read.',
-    input: Nothing,
+    input: EmptyObject,
     output: z.object({
       kafkaTables: z.array(
         z.object({ name: z.string(), description: z.string(), columns: z.array(SqlColumn) }),
@@ -178,38 +178,38 @@ export const sql = {
   }),
   functions: query({
     doc: 'The functions of DuckDB, by name.',
-    input: Nothing,
+    input: EmptyObject,
     output: z.array(SqlFunction),
     errors,
   }),
   history: query({
     doc: 'The last 200 runs and all pinned runs, newest first.',
-    input: Nothing,
+    input: EmptyObject,
     output: z.array(SqlRun),
     errors: [],
   }),
   pin: mutation({
     doc: 'Pins or unpins a result. Pinned results stay on disk.',
     input: z.object({ runId: RunId, isPinned: z.boolean() }),
-    output: Nothing,
+    output: EmptyObject,
     errors,
   }),
   saved: query({
     doc: 'Up to 1,000 saved queries, by name.',
-    input: Nothing,
+    input: EmptyObject,
     output: z.array(z.object({ name: z.string(), text: z.string() })),
     errors: [],
   }),
   save: mutation({
     doc: 'Writes a `.sql` file, or deletes it if `text` is null.',
     input: z.object({ name: SavedQueryName, text: SqlText.nullable() }),
-    output: Nothing,
+    output: EmptyObject,
     errors,
   }),
   deleteSnapshots: mutation({
     doc: 'Deletes the snapshots of all topics.',
-    input: Nothing,
-    output: Nothing,
+    input: EmptyObject,
+    output: EmptyObject,
     errors,
   }),
 } as const

@@ -75,7 +75,7 @@ export function templateTags(text: string, part = 1): readonly TemplateTag[] {
   for (const match of text.matchAll(TAG)) {
     if (isJson) isInString = isStringOpen(text, { from: position, to: match.index, isInString })
     position = match.index + match[0].length
-    const value = valueOf(match[1] ?? '', part * TAGS_PER_PART + tags.length)
+    const value = compileExpression(match[1] ?? '', part * TAGS_PER_PART + tags.length)
     tags.push({
       start: match.index,
       end: position,
@@ -121,7 +121,7 @@ type Fill = (context: TemplateContext) => string
  * Returns a function that evaluates the expression, or an error message. The `salt` gives each expression of a record
  * different random values.
  */
-function valueOf(expression: string, salt: number): Fill | string {
+function compileExpression(expression: string, salt: number): Fill | string {
   const [name = '', ...words] = (expression.match(/"[^"]*"|\S+/g) ?? []).map((word) =>
     word.replace(/^"(.*)"$/s, '$1'),
   )
@@ -130,7 +130,7 @@ function valueOf(expression: string, salt: number): Fill | string {
     case 'now':
       return timeValue(words)
     case 'uuid':
-      return words.length > 0 ? 'uuid takes no arguments.' : (context) => uuidOf(random(context))
+      return words.length > 0 ? 'uuid takes no arguments.' : (context) => randomUuid(random(context))
     case 'key':
       return words.length > 0 ? 'key takes no arguments.' : ({ key }) => key
     case 'name':
@@ -138,12 +138,12 @@ function valueOf(expression: string, salt: number): Fill | string {
         ? 'name takes no arguments.'
         : (context) => {
             const source = random(context)
-            return `${pickOf(GIVEN_NAMES, source)} ${pickOf(FAMILY_NAMES, source)}`
+            return `${pickRandom(GIVEN_NAMES, source)} ${pickRandom(FAMILY_NAMES, source)}`
           }
     case 'pick':
       return words.length === 0
         ? 'Write the words to pick from: pick red green.'
-        : (context) => pickOf(words, random(context))
+        : (context) => pickRandom(words, random(context))
     case 'seq':
       return sequenceValue(words)
     case 'number':
@@ -236,13 +236,13 @@ function mix(value: number): number {
 }
 
 /** A random UUID, version 4. */
-function uuidOf(random: TemplateRandom): string {
+function randomUuid(random: TemplateRandom): string {
   const hex = Array.from({ length: 4 }, () => random.uint32().toString(16).padStart(8, '0')).join('')
   const variant = '89ab'[Number.parseInt(hex.charAt(16), 16) % 4]
   return `${hex.slice(0, 8)}-${hex.slice(8, 12)}-4${hex.slice(13, 16)}-${variant}${hex.slice(17, 20)}-${hex.slice(20)}`
 }
 
-function pickOf(words: readonly string[], random: TemplateRandom): string {
+function pickRandom(words: readonly string[], random: TemplateRandom): string {
   return words[random.below(words.length)] ?? ''
 }
 

@@ -12,14 +12,14 @@ export function compileTextTest({
   isCaseSensitive,
 }: Pick<RecordFilter, 'operator' | 'value' | 'isCaseSensitive'>): (text: string) => boolean {
   const fold = (text: string) => (isCaseSensitive ? text : text.toLowerCase())
-  const wanted = fold(value)
+  const searchText = fold(value)
   switch (operator) {
     case 'exists':
       return () => true
     case 'contains':
-      return (text) => fold(text).includes(wanted)
+      return (text) => fold(text).includes(searchText)
     case 'equals':
-      return (text) => fold(text) === wanted || compareValues(text, value) === 0
+      return (text) => fold(text) === searchText || compareValues(text, value) === 0
     case 'less':
       return (text) => compareValues(text, value) < 0
     case 'atMost':

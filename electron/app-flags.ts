@@ -47,16 +47,16 @@ export function ownArguments(argv: readonly string[], isPackaged: boolean): read
   const separator = argv.indexOf('--')
   if (separator >= 0) return argv.slice(separator + 1)
   if (!isPackaged) return []
-  const own: string[] = []
+  const loupeArguments: string[] = []
   for (let index = 1; index < argv.length; index += 1) {
     const [, name = '', value] = /^--([a-z-]+)(=.*)?$/.exec(argv[index] ?? '') ?? []
     const flag = Object.entries(FLAGS).find(([known]) => known === name)
     if (flag === undefined) continue
     const takesNext = flag[1].type === 'string' && value === undefined
-    own.push(...argv.slice(index, index + (takesNext ? 2 : 1)))
+    loupeArguments.push(...argv.slice(index, index + (takesNext ? 2 : 1)))
     if (takesNext) index += 1
   }
-  return own
+  return loupeArguments
 }
 
 /** @throws UsageError. */

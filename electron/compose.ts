@@ -157,12 +157,12 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
     localNodes: { read: () => host.nodes, onChange: (listener) => host.onChange(listener) },
   })
   resources.defer(() => watches.dispose())
-  const rolling = new RollingRestarts({
+  const rollingRestarts = new RollingRestarts({
     clock,
     host,
     outOfSyncCount: (signal) => countOutOfSync(connections.client(LOCAL_CONNECTION_ID), signal),
   })
-  resources.defer(() => rolling.dispose())
+  resources.defer(() => rollingRestarts.dispose())
   const collector = new Collector({
     store: new MetricStore(database),
     platform,
@@ -198,7 +198,7 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
   const app: App = {
     services: {
       connections: connections.service,
-      localCluster: createLocalClusterService(host, rolling),
+      localCluster: createLocalClusterService(host, rollingRestarts),
       brokers: createBrokersService(connections, watches),
       topics: createTopicsService(connections, clock),
       messages,
@@ -261,8 +261,8 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
 }
 
 function portsMovedLine({ from, to }: PortMove): string {
-  const taken = from.includes('-') ? `The ports ${from} are` : `The port ${from} is`
-  return `${taken} in use. The local cluster listens on ${to}.`
+  const portsText = from.includes('-') ? `The ports ${from} are` : `The port ${from} is`
+  return `${portsText} in use. The local cluster listens on ${to}.`
 }
 
 /** The changelog next to package.json. */

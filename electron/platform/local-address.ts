@@ -18,17 +18,17 @@ export type LocalAddress = z.infer<typeof LocalAddress>
 /** Returns a function that writes the address if it has changed. Null deletes it. Only the owner can read the file. */
 export function localAddressWriter(dataDirectory: string): (address: LocalAddress | null) => void {
   const file = path.join(dataDirectory, FILE)
-  let written = ''
+  let lastWrittenText = ''
   return (address) => {
     const text = JSON.stringify({ ...address, pid: process.pid })
-    if (text === written) return
+    if (text === lastWrittenText) return
     try {
       if (address === null) fs.rmSync(file, { force: true })
       else {
         fs.writeFileSync(`${file}.tmp`, text, { mode: 0o600 })
         fs.renameSync(`${file}.tmp`, file)
       }
-      written = text
+      lastWrittenText = text
     } catch {
       // The app works without the file. The command then needs --bootstrap.
     }

@@ -86,9 +86,9 @@ export function sumOfLags(lags: readonly (number | null)[]): {
   readonly lagRecords: number | null
   readonly isLagPartial: boolean
 } {
-  const known = lags.filter((lag) => lag !== null)
+  const knownLags = lags.filter((lag) => lag !== null)
   return {
-    lagRecords: known.length === 0 ? null : known.reduce((sum, lag) => sum + lag, 0),
-    isLagPartial: known.length < lags.length,
+    lagRecords: knownLags.length === 0 ? null : knownLags.reduce((sum, lag) => sum + lag, 0),
+    isLagPartial: knownLags.length < lags.length,
   }
 }

@@ -13,7 +13,7 @@ export interface KeySample {
   readonly partition: number
 }
 
-export interface KeyPlace {
+export interface KeyLocation {
   readonly partition: number | null
   readonly partitioner: KeyPartitioner | null
 }
@@ -26,7 +26,7 @@ export function locateKey(
     readonly samples: readonly KeySample[]
   },
   partitionCount: number,
-): KeyPlace {
+): KeyLocation {
   const partitioner = query.partitioner ?? detectPartitioner(query.samples, partitionCount)
   if (partitioner === null) return { partition: null, partitioner }
   return { partition: partitionFor(query.key, partitionCount, partitioner), partitioner }

@@ -78,10 +78,10 @@ export class RegistryClient {
         ...(body === undefined ? {} : { body: JSON.stringify(body) }),
       })
     } catch (error) {
-      throw unreachable(this.#url, error, limit.aborted ? this.#timeoutMs : null)
+      throw unreachableError(this.#url, error, limit.aborted ? this.#timeoutMs : null)
     }
     const value = parseJson(response.text)
-    if (!response.isOk) throw refused(response.status, value)
+    if (!response.isOk) throw responseError(response.status, value)
     const checked = reply.safeParse(value)
     if (checked.success) return checked.data
     throw new AppError(
@@ -116,17 +116,17 @@ export class RegistryClient {
   /** Returns the texts of all schemas that these references use, in the order of `SchemaText`. */
   async references(references: readonly z.infer<typeof Reference>[]): Promise<SchemaText['references']> {
     const found = new Map<string, { readonly name: string; readonly text: string }>()
-    const open = new Set<string>()
+    const ancestors = new Set<string>()
     const add = async ({ name, subject, version }: z.infer<typeof Reference>): Promise<void> => {
-      if (found.has(name) || open.has(name)) return
-      if (open.size + found.size >= MAX_REFERENCES)
+      if (found.has(name) || ancestors.has(name)) return
+      if (ancestors.size + found.size >= MAX_REFERENCES)
         throw new AppError('broker-error', `The schema uses more than ${MAX_REFERENCES} other schemas.`)
-      open.add(name)
+      ancestors.add(name)
       const path = `subjects/${encodeURIComponent(subject)}/versions/${version}?deleted=true`
-      const used = await this.request(SchemaReply, { path })
-      for (const next of qualifyReferences(used.references ?? [], subject)) await add(next)
-      found.set(name, { name, text: used.schema })
-      open.delete(name)
+      const referencedSchema = await this.request(SchemaReply, { path })
+      for (const next of qualifyReferences(referencedSchema.references ?? [], subject)) await add(next)
+      found.set(name, { name, text: referencedSchema.schema })
+      ancestors.delete(name)
     }
     for (const reference of references) await add(reference)
     return [...found.values()]
@@ -142,7 +142,7 @@ function parseJson(text: string): unknown {
 }
 
 /** `timeoutMs` is null if the request failed before its timeout. */
-function unreachable(url: string, error: unknown, timeoutMs: number | null): AppError {
+function unreachableError(url: string, error: unknown, timeoutMs: number | null): AppError {
   const reason = timeoutMs === null ? describeError(error) : `no response within ${timeoutMs / 1_000} s`
   const advice = /certificate/i.test(reason)
     ? ' Check “Trusted certificates” and “Client certificate” of the connection.'
@@ -162,7 +162,7 @@ const CODES: Readonly<Record<number, AppErrorCode>> = {
   422: 'invalid-input',
 }
 
-function refused(status: number, value: unknown): AppError {
+function responseError(status: number, value: unknown): AppError {
   const reply = ErrorReply.safeParse(value)
   const message = reply.success
     ? asSentence(reply.data.message)

@@ -110,16 +110,16 @@ export class RegistryReader {
     subject: string,
     signal: AbortSignal,
   ): Promise<{ readonly level: CompatibilityLevel; readonly isInherited: boolean }> {
-    const own = await this.ownLevel(subject, signal)
-    if (own !== null) return { level: own, isInherited: false }
+    const subjectLevel = await this.ownLevel(subject, signal)
+    if (subjectLevel !== null) return { level: subjectLevel, isInherited: false }
     return { level: await this.inheritedLevel(subject, signal), isInherited: true }
   }
 
   /** The level for a subject without a level of its own: the level of its context, or of the registry. */
   async inheritedLevel(subject: string, signal: AbortSignal): Promise<CompatibilityLevel> {
     const context = /^:\.[^:]*:/.exec(subject)?.[0]
-    const inherited = context === undefined ? null : await this.ownLevel(context, signal)
-    return inherited ?? this.defaultLevel(signal)
+    const contextLevel = context === undefined ? null : await this.ownLevel(context, signal)
+    return contextLevel ?? this.defaultLevel(signal)
   }
 
   /** The ids of the schemas that refer to a version. Empty if the registry does not support this request. */
@@ -178,17 +178,17 @@ export class RegistryReader {
   }
 
   async #loadLatest(signal: AbortSignal): Promise<readonly LatestVersion[]> {
-    const found = new Map<string, LatestVersion>()
-    while (found.size < MAX_SEARCHED_SUBJECTS) {
-      const path = `schemas?latestOnly=true&offset=${found.size}&limit=${PAGE_SIZE}`
+    const latestBySubject = new Map<string, LatestVersion>()
+    while (latestBySubject.size < MAX_SEARCHED_SUBJECTS) {
+      const path = `schemas?latestOnly=true&offset=${latestBySubject.size}&limit=${PAGE_SIZE}`
       const page = (await orNull(this.client.request(LatestReply, { path, signal }))) ?? []
-      const before = found.size
+      const before = latestBySubject.size
       for (const reply of page)
-        found.set(reply.subject, { subject: reply.subject, ...versionOf(reply.subject, reply) })
+        latestBySubject.set(reply.subject, { subject: reply.subject, ...versionOf(reply.subject, reply) })
       // Some registries ignore the offset and always return all schemas.
-      if (page.length < PAGE_SIZE || found.size === before) break
+      if (page.length < PAGE_SIZE || latestBySubject.size === before) break
     }
-    return [...found.values()]
+    return [...latestBySubject.values()]
   }
 
   async #load(subject: string, version: number): Promise<RegisteredVersion> {

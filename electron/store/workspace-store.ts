@@ -36,7 +36,7 @@ export class WorkspaceStore {
   readonly #listeners = new Set<() => void>()
   #version = 0
   #loading: Promise<void> | null = null
-  #writing: Promise<void> = Promise.resolve()
+  #lastWrite: Promise<void> = Promise.resolve()
 
   constructor(dataDirectory: string, logger: Logger) {
     this.#directory = path.join(dataDirectory, 'workspace')
@@ -75,10 +75,10 @@ export class WorkspaceStore {
     for (const name of names) this.#set(name, changes[name] ?? null)
     const removedNames = this.#removeOldest()
     for (const listener of this.#listeners) listener()
-    const whenWritten = this.#writing.then(async () => {
+    const whenWritten = this.#lastWrite.then(async () => {
       for (const name of new Set([...names, ...removedNames])) await this.#writeFile(name)
     })
-    this.#writing = whenWritten.catch(() => {}) // the caller receives the error
+    this.#lastWrite = whenWritten.catch(() => {}) // the caller receives the error
     await whenWritten
   }
 
@@ -89,7 +89,7 @@ export class WorkspaceStore {
 
   /** Waits for pending writes. */
   async close(): Promise<void> {
-    await this.#writing
+    await this.#lastWrite
   }
 
   #set(name: string, value: string | null): void {

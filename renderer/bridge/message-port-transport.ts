@@ -11,9 +11,9 @@ export interface PreloadInfo {
 
 /** Returns the value of `window.loupe`, or null in a browser. */
 export function readPreload(scope: object): PreloadInfo | null {
-  const announced = Reflect.get(scope, 'loupe')
+  const preloadApi = Reflect.get(scope, 'loupe')
   const isElectron =
-    typeof announced === 'object' && announced !== null && Reflect.get(announced, 'host') === 'electron'
+    typeof preloadApi === 'object' && preloadApi !== null && Reflect.get(preloadApi, 'host') === 'electron'
   return isElectron ? { host: 'electron' } : null
 }
 

@@ -26,7 +26,7 @@ export function WithoutAuthorizer() {
           </PageLink>
         }
       >
-        To use ACLs, turn on “Secure this cluster” on the page Local cluster.
+        To use ACLs, turn on “Secure this cluster” on the Local cluster page.
       </EmptyState>
     )
   return (

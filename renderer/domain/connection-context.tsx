@@ -40,8 +40,8 @@ const MAX_STATE_CHANGES = 1_000
 export function ConnectionsProvider(props: { readonly currentId: string; readonly children: ReactNode }) {
   const client = useClient()
   const { data } = useQuery(connectionQueries.list(client))
-  const open = useCallback((signal: AbortSignal) => client.connections.watch({}, { signal }), [client])
-  const { items } = useStream(open, { capacity: MAX_STATE_CHANGES, reopens: true })
+  const openStream = useCallback((signal: AbortSignal) => client.connections.watch({}, { signal }), [client])
+  const { items } = useStream(openStream, { capacity: MAX_STATE_CHANGES, reopens: true })
   const value = useMemo((): Connections => {
     const profiles = data ?? []
     return {

@@ -21,8 +21,8 @@ export const GUARD_LABELS: Readonly<Record<GuardMode, string>> = {
 
 export const GUARD_EXPLANATIONS: Readonly<Record<GuardMode, string>> = {
   open: 'Most changes apply immediately. Only large changes, and changes that cannot be undone, need a confirmation.',
-  ask: 'Every change needs a confirmation, also producing a record.',
-  typed: 'To confirm a change, also producing a record, type the name of the object.',
+  ask: 'Every change needs a confirmation, including producing a record.',
+  typed: 'To confirm a change, including producing a record, type the name of the object.',
   readOnly: 'Changes are not possible. You can only read.',
 }
 

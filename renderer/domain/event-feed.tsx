@@ -32,13 +32,13 @@ export function EventFeed({ connectionId }: { readonly connectionId: ConnectionI
   const client = useClient()
   const [group, setGroup] = useState<EventGroup | 'all'>('all')
   const [text, setText] = useState('')
-  const open = useCallback(
+  const openStream = useCallback(
     (signal: AbortSignal) => client.brokers.events({ connectionId }, { signal }),
     [client, connectionId],
   )
-  const { items, state } = useStream(open, { capacity: MAX_KEPT_EVENTS, reopens: true })
+  const { items, state } = useStream(openStream, { capacity: MAX_KEPT_EVENTS, reopens: true })
   const { latest: map } = useClusterMap(connectionId)
-  const shown = useMemo(() => filterEvents(items, group, text), [items, group, text])
+  const visibleEvents = useMemo(() => filterEvents(items, group, text), [items, group, text])
   return (
     <section className="events" aria-label="Events">
       <div className="page-toolbar">
@@ -51,7 +51,7 @@ export function EventFeed({ connectionId }: { readonly connectionId: ConnectionI
         </span>
       </div>
       {map !== undefined && <UnavailabilityLine map={map} />}
-      {shown.length === 0 ? (
+      {visibleEvents.length === 0 ? (
         <EmptyState title={items.length === 0 ? 'No events yet' : 'No event matches this filter'}>
           {items.length === 0 && 'Elections, ISR changes and brokers that start or stop appear here.'}
         </EmptyState>
@@ -59,7 +59,7 @@ export function EventFeed({ connectionId }: { readonly connectionId: ConnectionI
         <VirtualList
           label="Cluster events"
           className="event-lines"
-          items={shown}
+          items={visibleEvents}
           rowHeight={ROW_HEIGHT}
           keyOf={eventKey}
           render={(event) => <EventLine event={event} />}
@@ -67,7 +67,7 @@ export function EventFeed({ connectionId }: { readonly connectionId: ConnectionI
       )}
       <StatusScope>
         <span>
-          {formatInteger(shown.length)} of {formatInteger(items.length)} events. Loupe keeps at most{' '}
+          {formatInteger(visibleEvents.length)} of {formatInteger(items.length)} events. Loupe keeps at most{' '}
           {formatInteger(MAX_KEPT_EVENTS)}.
         </span>
         {state === 'failed' && <span>The event feed failed; retrying</span>}
@@ -98,14 +98,14 @@ function filterEvents(
   group: EventGroup | 'all',
   text: string,
 ): readonly ClusterEvent[] {
-  const wanted = text.trim().toLowerCase()
+  const searchText = text.trim().toLowerCase()
   return events
     .filter(({ what }) => {
       const description = eventText(what)
       if (group !== 'all' && description.group !== group) return false
       return (
-        wanted === '' ||
-        `${description.label} ${description.object} ${description.text}`.toLowerCase().includes(wanted)
+        searchText === '' ||
+        `${description.label} ${description.object} ${description.text}`.toLowerCase().includes(searchText)
       )
     })
     .toReversed()

@@ -9,8 +9,8 @@ const JobsContext = createContext<readonly Job[]>(NO_JOBS)
 /** Opens one stream of jobs for all components. */
 export function JobsProvider({ children }: { readonly children: ReactNode }) {
   const client = useClient()
-  const open = useCallback((signal: AbortSignal) => client.jobs.watch({}, { signal }), [client])
-  const { latest = NO_JOBS } = useLatest(open)
+  const openStream = useCallback((signal: AbortSignal) => client.jobs.watch({}, { signal }), [client])
+  const { latest = NO_JOBS } = useLatest(openStream)
   return <JobsContext value={latest}>{children}</JobsContext>
 }
 

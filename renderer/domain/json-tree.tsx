@@ -127,11 +127,11 @@ type SummaryProps = Pick<TreeNodeProps, 'node' | 'text' | 'renderScalar'> & Json
 /** The first children of a collapsed object or array on one line: `{ sku: "lamp", quantity: 2, … }`. */
 function Summary({ node, text, renderScalar, children, count }: SummaryProps) {
   const isObject = node.type === 'object'
-  const shown = children.slice(0, MAX_SUMMARY_CHILDREN)
+  const visibleChildren = children.slice(0, MAX_SUMMARY_CHILDREN)
   return (
     <span className="json-tree-summary truncate" title={`${count} ${isObject ? 'fields' : 'items'}`}>
       {isObject ? '{ ' : '[ '}
-      {shown.map(({ name, type, start, end }, index) => {
+      {visibleChildren.map(({ name, type, start, end }, index) => {
         const source = text.slice(start, Math.min(end, start + MAX_SUMMARY_CHARACTERS))
         const scalar = renderScalar?.(source) ?? source
         return (
@@ -144,7 +144,7 @@ function Summary({ node, text, renderScalar, children, count }: SummaryProps) {
           </span>
         )
       })}
-      {count > shown.length && ', …'}
+      {count > visibleChildren.length && ', …'}
       {isObject ? ' }' : ' ]'}
     </span>
   )

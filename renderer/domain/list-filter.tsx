@@ -159,16 +159,16 @@ export function QuickFilters({ presets, value, onChange }: QuickFiltersProps) {
   return (
     <div className="quick-filters" role="group" aria-label="Quick filters">
       {presets.map(({ label, filter }) => {
-        const own = filterWords(filter)
-        const isOn = own.every((word) => words.includes(word))
-        const others = words.filter((word) => !own.includes(word))
+        const presetWords = filterWords(filter)
+        const isOn = presetWords.every((word) => words.includes(word))
+        const others = words.filter((word) => !presetWords.includes(word))
         return (
           <button
             key={label}
             type="button"
             aria-pressed={isOn}
             title={filter}
-            onClick={() => onChange([...others, ...(isOn ? [] : own)].join(' '))}
+            onClick={() => onChange([...others, ...(isOn ? [] : presetWords)].join(' '))}
           >
             {label}
           </button>

@@ -8,8 +8,8 @@ const LocalClusterContext = createContext<LocalClusterStatus | undefined>(undefi
 /** Opens one status stream of the local cluster for all components. */
 export function LocalClusterProvider({ children }: { readonly children: ReactNode }) {
   const client = useClient()
-  const open = useCallback((signal: AbortSignal) => client.localCluster.watch({}, { signal }), [client])
-  const { latest } = useLatest(open)
+  const openStream = useCallback((signal: AbortSignal) => client.localCluster.watch({}, { signal }), [client])
+  const { latest } = useLatest(openStream)
   return <LocalClusterContext value={latest}>{children}</LocalClusterContext>
 }
 

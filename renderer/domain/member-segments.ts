@@ -48,6 +48,6 @@ export function clientsText(clientIds: readonly string[]): string {
     idsByStem.set(stem, (idsByStem.get(stem) ?? new Set()).add(clientId))
   }
   const names = [...idsByStem].map(([stem, ids]) => (ids.size === 1 ? [...ids].join() : `${stem}*`)).sort()
-  const shown = names.slice(0, MAX_LABEL_CLIENTS).join(', ')
-  return names.length > MAX_LABEL_CLIENTS ? `${shown} +${names.length - MAX_LABEL_CLIENTS}` : shown
+  const namesText = names.slice(0, MAX_LABEL_CLIENTS).join(', ')
+  return names.length > MAX_LABEL_CLIENTS ? `${namesText} +${names.length - MAX_LABEL_CLIENTS}` : namesText
 }

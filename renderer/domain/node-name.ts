@@ -32,6 +32,6 @@ export function lostControllers<Node extends Pick<LocalNode, 'role' | 'state'>>(
   nodes: readonly Node[],
 ): readonly Node[] {
   const voters = votersOf(nodes)
-  const down = voters.filter(({ state }) => state !== 'running')
-  return down.length * 2 >= voters.length ? down : []
+  const downVoters = voters.filter(({ state }) => state !== 'running')
+  return downVoters.length * 2 >= voters.length ? downVoters : []
 }

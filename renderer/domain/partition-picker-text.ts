@@ -5,13 +5,14 @@
  * does not exist.
  */
 export function parsePartitions(text: string, partitionCount: number): readonly number[] | null {
-  const chosen = new Set<number>()
+  const selectedPartitions = new Set<number>()
   for (const part of text.split(/[\s,;]+/).filter((one) => one !== '')) {
     const [, first, last = first] = /^(\d{1,6})(?:(?:-|\.\.|–)(\d{1,6}))?$/.exec(part) ?? []
     if (first === undefined || Number(last) >= partitionCount || Number(first) > Number(last)) return null
-    for (let partition = Number(first); partition <= Number(last); partition += 1) chosen.add(partition)
+    for (let partition = Number(first); partition <= Number(last); partition += 1)
+      selectedPartitions.add(partition)
   }
-  return [...chosen].sort((left, right) => left - right)
+  return [...selectedPartitions].sort((left, right) => left - right)
 }
 
 /** Formats partitions as a short text, for example `3, 7-12`. */

@@ -19,13 +19,13 @@ const MAX_MENU_ENTRIES = 32
  * A field to select partitions of a topic. The user types a text such as `3, 7-12`, or selects partitions in a menu.
  */
 export function PartitionPicker({ partitionCount, selected, onChange }: PartitionPickerProps) {
-  const shown = formatPartitions(selected)
-  const [text, setText] = useState(shown)
-  useEffect(() => setText(shown), [shown])
+  const selectionText = formatPartitions(selected)
+  const [text, setText] = useState(selectionText)
+  useEffect(() => setText(selectionText), [selectionText])
   const parsed = parsePartitions(text, partitionCount)
   const commit = () => {
-    if (parsed !== null && formatPartitions(parsed) !== shown) onChange(parsed)
-    else if (parsed !== null) setText(shown)
+    if (parsed !== null && formatPartitions(parsed) !== selectionText) onChange(parsed)
+    else if (parsed !== null) setText(selectionText)
   }
   return (
     <TextField
@@ -39,7 +39,7 @@ export function PartitionPicker({ partitionCount, selected, onChange }: Partitio
       onBlur={commit}
       onKeyDown={(event) => {
         if (event.key === 'Enter') commit()
-        else if (event.key === 'Escape') setText(shown)
+        else if (event.key === 'Escape') setText(selectionText)
       }}
       rightSection={
         partitionCount > MAX_MENU_ENTRIES ? (
@@ -63,13 +63,13 @@ export function PartitionPicker({ partitionCount, selected, onChange }: Partitio
 }
 
 function PartitionMenu({ partitionCount, selected, onChange }: PartitionPickerProps) {
-  const chosen = new Set(selected)
+  const selectedPartitions = new Set(selected)
   const entries = Array.from({ length: partitionCount }, (_, partition) => ({
     id: String(partition),
     label: `Partition ${partition}`,
-    isChecked: chosen.has(partition),
+    isChecked: selectedPartitions.has(partition),
     onSelect: () => {
-      const next = new Set(chosen)
+      const next = new Set(selectedPartitions)
       if (!next.delete(partition)) next.add(partition)
       onChange([...next].sort((left, right) => left - right))
     },

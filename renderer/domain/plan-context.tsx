@@ -15,7 +15,7 @@ const panelOpen = createStore(false)
 export function PlanProvider({ children }: { readonly children: ReactNode }) {
   const client = useClient()
   const connectionId = useConnectionId()
-  const open = useCallback(
+  const openStream = useCallback(
     async function* (signal: AbortSignal) {
       yield { connectionId, changes: NO_CHANGES }
       for await (const changes of client.changes.plan({ connectionId }, { signal })) {
@@ -24,7 +24,7 @@ export function PlanProvider({ children }: { readonly children: ReactNode }) {
     },
     [client, connectionId],
   )
-  const { latest } = useLatest(open)
+  const { latest } = useLatest(openStream)
   // After a change of the connection, the latest item belongs to the previous connection until the new stream opens.
   const changes = latest?.connectionId === connectionId ? latest.changes : NO_CHANGES
   return <PlanContext value={changes}>{children}</PlanContext>

@@ -40,9 +40,9 @@ export function ResourceAccess({ type, name }: { readonly type: 'TOPIC' | 'GROUP
   })
   if (list.data?.state === 'denied') return <WithoutPermission what="ACLs" />
   if (list.data?.state === 'no-authorizer') return <WithoutAuthorizer />
-  const failed = [list, matrix].find(({ data, isError }) => isError && data === undefined)
-  if (failed !== undefined)
-    return <Failure what="ACLs" error={failed.error} onRetry={() => void failed.refetch()} />
+  const failedQuery = [list, matrix].find(({ data, isError }) => isError && data === undefined)
+  if (failedQuery !== undefined)
+    return <Failure what="ACLs" error={failedQuery.error} onRetry={() => void failedQuery.refetch()} />
   return (
     <>
       {principals.length > MAX_MATRIX_CELLS && (

@@ -20,8 +20,8 @@ const SettingsContext = createContext<SettingsControl>({
 
 export function SettingsProvider({ children }: { readonly children: ReactNode }) {
   const client = useClient()
-  const open = useCallback((signal: AbortSignal) => client.settings.watch({}, { signal }), [client])
-  const { latest } = useLatest(open)
+  const openStream = useCallback((signal: AbortSignal) => client.settings.watch({}, { signal }), [client])
+  const { latest } = useLatest(openStream)
   const [pending, setPending] = useState<Partial<Settings>>({})
   const settings = useMemo(() => ({ ...DEFAULT_SETTINGS, ...latest, ...pending }), [latest, pending])
   const update = useCallback(

@@ -60,14 +60,17 @@ export function useBatchedFigures<T>(source: FigureSource<T>, request: FigureReq
 
   useEffect(() => {
     const controller = new AbortController()
-    const known = () => queryClient.getQueryData<LoadedFiguresByName<T>>(source.queryKey) ?? new Map()
+    const readCache = () => queryClient.getQueryData<LoadedFiguresByName<T>>(source.queryKey) ?? new Map()
     void loadRepeatedly({
       source,
       signal: controller.signal,
-      next: () => nextBatch(source, known(), { visibleNames, allNames, needsAll }),
+      next: () => nextBatch(source, readCache(), { visibleNames, allNames, needsAll }),
       onRead: (batch) => {
         setError(null)
-        queryClient.setQueryData<LoadedFiguresByName<T>>(source.queryKey, addBatch(source, known(), batch))
+        queryClient.setQueryData<LoadedFiguresByName<T>>(
+          source.queryKey,
+          addBatch(source, readCache(), batch),
+        )
       },
       onError: setError,
       onLate: setIsLate,

@@ -6,9 +6,9 @@ import { useLatest } from '../bridge/use-stream.ts'
 /** Returns all replicas of a cluster, and updates them continuously. */
 export function useClusterMap(connectionId: ConnectionId, isEnabled = true) {
   const client = useClient()
-  const open = useCallback(
+  const openStream = useCallback(
     (signal: AbortSignal) => client.brokers.map({ connectionId }, { signal }),
     [client, connectionId],
   )
-  return useLatest(open, isEnabled)
+  return useLatest(openStream, isEnabled)
 }

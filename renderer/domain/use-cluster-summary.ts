@@ -30,14 +30,14 @@ export function useClusterSummary() {
         ? UNFENCED_INTERVAL_MS
         : OBJECT_INTERVAL_MS,
   })
-  const marked = useMemo(
+  const summaryWithDownBrokers = useMemo(
     () => (query.data === undefined ? undefined : markDownBrokers(query.data, nodes)),
     [query.data, nodes],
   )
   return {
     query,
-    summary: marked?.summary,
-    unfencedDownBrokers: marked?.unfencedDownBrokers ?? [],
+    summary: summaryWithDownBrokers?.summary,
+    unfencedDownBrokers: summaryWithDownBrokers?.unfencedDownBrokers ?? [],
     lostControllers: lostControllers(nodes),
   }
 }
@@ -60,18 +60,20 @@ export interface MarkedSummary {
 }
 
 export function markDownBrokers(summary: ClusterSummary, nodes: readonly LocalNode[]): MarkedSummary {
-  const down = new Set(
+  const downBrokerIds = new Set(
     nodes.filter(({ role, state }) => role !== 'controller' && state !== 'running').map(({ id }) => id),
   )
   const unfencedDownBrokers = summary.brokers
-    .filter(({ id, isFenced }) => down.has(id) && !isFenced)
+    .filter(({ id, isFenced }) => downBrokerIds.has(id) && !isFenced)
     .map(({ id }) => id)
   if (unfencedDownBrokers.length === 0) return { summary, unfencedDownBrokers }
   return {
     summary: {
       ...summary,
       brokers: summary.brokers.map((broker) =>
-        down.has(broker.id) ? { ...broker, isFenced: true, outOfSyncCount: broker.partitionCount } : broker,
+        downBrokerIds.has(broker.id)
+          ? { ...broker, isFenced: true, outOfSyncCount: broker.partitionCount }
+          : broker,
       ),
     },
     unfencedDownBrokers,

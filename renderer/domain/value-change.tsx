@@ -10,12 +10,12 @@ export interface ValueChangeProps {
 
 /** The values before and after a change, in readable units. The tooltip has the exact values. */
 export function ValueChange({ property, before, after }: ValueChangeProps) {
-  const shown = (value: string) =>
+  const formatValue = (value: string) =>
     humanValue(property, value) ?? (/^\d{1,15}$/.test(value) ? formatInteger(Number(value)) : value)
   return (
     <span className="truncate" title={`${property}: ${before ?? 'none'} → ${after ?? 'none'}`}>
-      <span className="muted">{before === null ? 'none' : shown(before)} →</span>{' '}
-      <strong>{after === null ? 'none' : shown(after)}</strong>
+      <span className="muted">{before === null ? 'none' : formatValue(before)} →</span>{' '}
+      <strong>{after === null ? 'none' : formatValue(after)}</strong>
     </span>
   )
 }

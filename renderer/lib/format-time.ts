@@ -13,13 +13,13 @@ interface Parts {
 /** Returns the time in the selected time zone, for example `14:03:22.118`. */
 export function formatTimeOfDay(timestampMs: number, zone: TimeZone): string {
   const { hour, minute, second, ms } = partsOf(timestampMs, zone)
-  return `${two(hour)}:${two(minute)}:${two(second)}.${ms.toString().padStart(3, '0')}`
+  return `${padTwoDigits(hour)}:${padTwoDigits(minute)}:${padTwoDigits(second)}.${ms.toString().padStart(3, '0')}`
 }
 
 /** Returns the date in the selected time zone, for example `2026-11-21`. */
 export function formatDate(timestampMs: number, zone: TimeZone): string {
   const { year, month, day } = partsOf(timestampMs, zone)
-  return `${year.toString().padStart(4, '0')}-${two(month)}-${two(day)}`
+  return `${year.toString().padStart(4, '0')}-${padTwoDigits(month)}-${padTwoDigits(day)}`
 }
 
 export interface Day {
@@ -48,7 +48,10 @@ export function formatIso(timestampMs: number, zone: TimeZone): string {
   const offsetMinutes = zone === 'utc' ? 0 : -new Date(timestampMs).getTimezoneOffset()
   const sign = offsetMinutes < 0 ? '-' : '+'
   const magnitude = Math.abs(offsetMinutes)
-  const suffix = zone === 'utc' ? 'Z' : `${sign}${two(Math.floor(magnitude / 60))}:${two(magnitude % 60)}`
+  const suffix =
+    zone === 'utc'
+      ? 'Z'
+      : `${sign}${padTwoDigits(Math.floor(magnitude / 60))}:${padTwoDigits(magnitude % 60)}`
   return `${formatDate(timestampMs, zone)}T${formatTimeOfDay(timestampMs, zone)}${suffix}`
 }
 
@@ -59,7 +62,7 @@ export function zoneLabel(zone: TimeZone, atMs: number): string {
   if (offsetMinutes === 0) return 'UTC'
   const hours = Math.trunc(Math.abs(offsetMinutes) / 60)
   const minutes = Math.abs(offsetMinutes) % 60
-  return `UTC${offsetMinutes < 0 ? '\u2212' : '+'}${hours}${minutes === 0 ? '' : `:${two(minutes)}`}`
+  return `UTC${offsetMinutes < 0 ? '\u2212' : '+'}${hours}${minutes === 0 ? '' : `:${padTwoDigits(minutes)}`}`
 }
 
 function partsOf(timestampMs: number, zone: TimeZone): Parts {
@@ -85,6 +88,6 @@ function partsOf(timestampMs: number, zone: TimeZone): Parts {
       }
 }
 
-function two(value: number): string {
+function padTwoDigits(value: number): string {
   return value.toString().padStart(2, '0')
 }

@@ -43,7 +43,7 @@ function matchLower(needle: string, text: string, lower: string): FuzzyMatch | n
   if (needle.length === 0) return { score: 0, positions: [] }
   if (needle.length > lower.length || !isSubsequence(needle, lower)) return null
   const contiguousAt = bestOccurrence(needle, lower, text)
-  if (contiguousAt < 0) return scattered(needle, lower, text)
+  if (contiguousAt < 0) return matchSubsequence(needle, lower, text)
   const positions = Array.from({ length: needle.length }, (_, index) => contiguousAt + index)
   return { score: contiguousScore(needle, text, contiguousAt), positions }
 }
@@ -57,8 +57,8 @@ function scoreLower(needle: string, text: string, lower: string): number | null 
 
 function contiguousScore(needle: string, text: string, at: number): number {
   const start = at === 0 ? 60 : isWordStart(text, at) ? 40 : 10
-  const whole = needle.length === text.length ? 100 : 0
-  return 100 + whole + start + needle.length * 4 - text.length * 0.1
+  const exactMatchBonus = needle.length === text.length ? 100 : 0
+  return 100 + exactMatchBonus + start + needle.length * 4 - text.length * 0.1
 }
 
 function isSubsequence(needle: string, lower: string): boolean {
@@ -79,7 +79,7 @@ function bestOccurrence(needle: string, lower: string, text: string): number {
   return first
 }
 
-function scattered(needle: string, lower: string, text: string): FuzzyMatch {
+function matchSubsequence(needle: string, lower: string, text: string): FuzzyMatch {
   const positions: number[] = []
   let at = 0
   let score = 0

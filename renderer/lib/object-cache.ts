@@ -6,8 +6,8 @@
 export function createObjectCache<T extends object>(): (key: object, next: T) => T {
   const objects = new WeakMap<object, T>()
   return (key, next) => {
-    const known = objects.get(key)
-    if (known !== undefined && hasSameProperties(known, next)) return known
+    const cached = objects.get(key)
+    if (cached !== undefined && hasSameProperties(cached, next)) return cached
     objects.set(key, next)
     return next
   }

@@ -40,7 +40,7 @@ export function useScrollMemory(element: RefObject<HTMLElement | null>, name: st
   }, [element, memory, name])
 }
 
-interface Saving {
+interface SaveOptions {
   /** True until the saved position is restored. */
   readonly isPending: () => boolean
   readonly onUserInput: () => void
@@ -50,7 +50,7 @@ interface Saving {
 const USER_EVENTS = ['wheel', 'pointerdown', 'keydown'] as const
 
 /** Saves the position when scrolling has stopped and when the page closes. Returns a function that stops saving. */
-function saveScrolling(scroller: HTMLElement, { isPending, onUserInput, save }: Saving): () => void {
+function saveScrolling(scroller: HTMLElement, { isPending, onUserInput, save }: SaveOptions): () => void {
   let changed: number | null = null
   let timer: ReturnType<typeof setTimeout> | undefined
   const flush = () => {

@@ -27,10 +27,10 @@ export function accessMatrix(
       : []
   return principals.map((principal) => {
     const isSuperUser = superUsers?.includes(principal) ?? false
-    const named = forHosts
+    const namedHosts = forHosts
       .filter((acl) => acl.principal === principal || acl.principal === 'User:*')
       .map((acl) => acl.host)
-    const hosts = [...new Set([host, ...named])].slice(0, MAX_HOSTS)
+    const hosts = [...new Set([host, ...namedHosts])].slice(0, MAX_HOSTS)
     const grantsOf = (name: string) =>
       OPERATIONS[type].flatMap((operation): Grant[] => {
         for (const from of hosts) {

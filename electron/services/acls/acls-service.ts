@@ -72,13 +72,13 @@ async function readAuthorizerSettings(
 ): Promise<Pick<ListedAcls, 'superUsers' | 'allowsWithoutAcl'>> {
   const { brokers } = await client.metadata({ topics: [], signal })
   const [broker] = brokers
-  const unknown = { superUsers: null, allowsWithoutAcl: null }
-  if (broker === undefined) return unknown
+  const unknownSettings = { superUsers: null, allowsWithoutAcl: null }
+  if (broker === undefined) return unknownSettings
   const [described] = await client.admin.describeConfigs(
     [{ type: 'broker', name: String(broker.brokerId), keys: [SUPER_USERS, ALLOWS_WITHOUT_ACL] }],
     { signal },
   )
-  if (described === undefined || described.error !== null) return unknown
+  if (described === undefined || described.error !== null) return unknownSettings
   const valueOf = (wanted: string) => {
     const config = described.configs.find(({ name }) => name === wanted)
     return config === undefined ? '' : config.value

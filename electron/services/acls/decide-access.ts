@@ -19,8 +19,8 @@ export function decideAccess(
       [],
     )
   const decision = decide(acls, superUsers ?? [])
-  const denying = byPermission('DENY').acl
-  const allowing = byPermission('ALLOW').acl
+  const denyAcl = byPermission('DENY').acl
+  const allowAcl = byPermission('ALLOW').acl
   return {
     isAllowed: decision.isAllowed,
     decidedBy:
@@ -32,8 +32,8 @@ export function decideAccess(
             ? 'allow'
             : 'deny',
     isSuperUser: superUsers?.includes(question.principal) ?? null,
-    denying: denying === null ? null : fromKafkaAcl(denying),
-    allowing: allowing === null ? null : fromKafkaAcl(allowing),
+    denying: denyAcl === null ? null : fromKafkaAcl(denyAcl),
+    allowing: allowAcl === null ? null : fromKafkaAcl(allowAcl),
     hasAcls: decide(acls, []).rule !== 'no-acl-for-resource',
     allowsWithoutAcl,
   }

@@ -40,7 +40,7 @@ export class Activity {
   readonly #logger: Logger
   readonly #listeners = new Set<() => void>()
   #pending: TimedRecord[] = []
-  #writing: Promise<void> | null = null
+  #pendingWrite: Promise<void> | null = null
   #untilPrune = 0
 
   constructor(options: { readonly database: Database; readonly clock: Clock; readonly logger: Logger }) {
@@ -57,14 +57,14 @@ export class Activity {
   record(entry: ActivityRecord): void {
     this.#pending.push({ ...entry, timeMs: this.#clock.nowMs() })
     if (this.#pending.length > MAX_PENDING) this.#pending = this.#pending.slice(-MAX_PENDING)
-    this.#writing ??= this.#writeAll().finally(() => {
-      this.#writing = null
+    this.#pendingWrite ??= this.#writeAll().finally(() => {
+      this.#pendingWrite = null
     })
   }
 
   /** Waits for pending entries. */
   async close(): Promise<void> {
-    await this.#writing
+    await this.#pendingWrite
   }
 
   async *#watch(filter: ActivityFilter, signal: AbortSignal) {
@@ -139,11 +139,11 @@ export class Activity {
       `SELECT id::DOUBLE AS id, epoch_ms(time)::DOUBLE AS timeMs, connection, kind, action, object, before, after, error,
          command, undo, undone_by::DOUBLE AS undoneBy, count(*) OVER ()::DOUBLE AS matchCount,
          (SELECT epoch_ms(other.time)::DOUBLE FROM activity other WHERE other.id = activity.undone_by) AS undoneMs
-       FROM activity WHERE ${where} AND ${SHOWN[filter.show]} ORDER BY id DESC LIMIT ${MAX_ACTIVITY_ENTRIES}`,
+       FROM activity WHERE ${where} AND ${SHOW_CONDITIONS[filter.show]} ORDER BY id DESC LIMIT ${MAX_ACTIVITY_ENTRIES}`,
       values,
     )
     const [counts] = await this.#database.run(
-      `SELECT count(*)::DOUBLE AS failed FROM activity WHERE ${where} AND ${SHOWN.failed}`,
+      `SELECT count(*)::DOUBLE AS failed FROM activity WHERE ${where} AND ${SHOW_CONDITIONS.failed}`,
       values,
     )
     return {
@@ -154,7 +154,7 @@ export class Activity {
   }
 }
 
-const SHOWN: Readonly<Record<ActivityFilter['show'], string>> = {
+const SHOW_CONDITIONS: Readonly<Record<ActivityFilter['show'], string>> = {
   all: 'true',
   changes: "kind = 'change'",
   jobs: "kind = 'job'",

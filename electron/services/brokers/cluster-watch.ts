@@ -62,8 +62,8 @@ export class ClusterWatch {
   #publishedSnapshot: ClusterSnapshot | null = null
   /** The published snapshot as text, without the time. Used to detect changes. */
   #publishedText = ''
-  /** True after a failed poll. The listeners are then notified even if nothing has changed. */
-  #isRecovered = false
+  /** True if a poll succeeded after a failed one. Listeners are then notified even if nothing has changed. */
+  #hasJustRecovered = false
   #error: string | null = null
   #nodeStates = new Map<number, WatchedNode>()
   /** Nodes that stopped before they had transferred leadership. A node is removed when it runs again. */
@@ -203,7 +203,7 @@ export class ClusterWatch {
       })
       if (signal.aborted) return
       const snapshot = snapshotOf(placement, clock.nowMs())
-      this.#isRecovered = this.#error !== null
+      this.#hasJustRecovered = this.#error !== null
       this.#error = null
       this.#update(snapshot)
       const downNodes = this.#downNodes()
@@ -274,8 +274,8 @@ export class ClusterWatch {
     const isSame = text === this.#publishedText
     this.#publishedSnapshot = newSnapshot
     this.#publishedText = text
-    if (isSame && recoveries.length === 0 && !this.#isRecovered) return
-    this.#isRecovered = false
+    if (isSame && recoveries.length === 0 && !this.#hasJustRecovered) return
+    this.#hasJustRecovered = false
     for (const listener of this.#mapListeners) listener()
   }
 

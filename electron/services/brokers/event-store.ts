@@ -13,7 +13,7 @@ export class EventStore {
   readonly #database: Database
   readonly #logger: Logger
   #pending: ClusterEvent[] = []
-  #writing: Promise<void> | null = null
+  #pendingWrite: Promise<void> | null = null
 
   constructor(options: { readonly database: Database; readonly logger: Logger }) {
     this.#database = options.database
@@ -23,8 +23,8 @@ export class EventStore {
   add(event: ClusterEvent): void {
     this.#pending.push(event)
     if (this.#pending.length > MAX_PENDING) this.#pending = this.#pending.slice(-MAX_PENDING)
-    this.#writing ??= this.#writeAll().finally(() => {
-      this.#writing = null
+    this.#pendingWrite ??= this.#writeAll().finally(() => {
+      this.#pendingWrite = null
     })
   }
 
@@ -51,7 +51,7 @@ export class EventStore {
 
   /** Waits for pending events. */
   async close(): Promise<void> {
-    await this.#writing
+    await this.#pendingWrite
   }
 
   async #writeAll(): Promise<void> {

@@ -59,23 +59,25 @@ export class MovedGroups {
 
   /** Waits for the new coordinators after an election. Never rejects. */
   async follow(changes: readonly ClusterChange[], signal: AbortSignal): Promise<void> {
-    const lost = new Set(
+    const formerLeaderIds = new Set(
       changes.flatMap((change) =>
         change.kind === 'leader' && change.topic === OFFSETS_TOPIC && change.to >= 0 ? [change.from] : [],
       ),
     )
     const { clock, onMoved } = this.#options
     const limitMs = clock.monotonicMs() + LIMIT_MS
-    const waiting = new Map([...this.#coordinators].filter(([, brokerId]) => lost.has(brokerId)))
-    while (waiting.size > 0 && !signal.aborted && clock.monotonicMs() < limitMs) {
+    const pendingGroups = new Map(
+      [...this.#coordinators].filter(([, brokerId]) => formerLeaderIds.has(brokerId)),
+    )
+    while (pendingGroups.size > 0 && !signal.aborted && clock.monotonicMs() < limitMs) {
       const call = { signal, timeoutMs: CHECK_TIMEOUT_MS }
       const admin = this.#admin()
       if (admin === null) return
-      const groups = await admin.describeGroups([...waiting.keys()], call).catch(() => []) // retry until the timeout
+      const groups = await admin.describeGroups([...pendingGroups.keys()], call).catch(() => []) // retry until the timeout
       for (const { groupId, error, coordinatorId: to } of groups) {
-        const from = waiting.get(groupId)
+        const from = pendingGroups.get(groupId)
         if (error !== null || from === undefined) continue
-        waiting.delete(groupId)
+        pendingGroups.delete(groupId)
         // Several elections can follow one failure.
         if (from === to || this.#coordinators.get(groupId) !== from) continue
         this.#coordinators.set(groupId, to)

@@ -73,6 +73,6 @@ function problemOf(isCreation: boolean, exists: boolean): string | null {
 
 function consequenceOf(isCreation: boolean, { permission }: Acl): string {
   if (permission === 'DENY')
-    return isCreation ? 'Is stronger than every ACL that allows it.' : 'ACLs that allow it apply again.'
+    return isCreation ? 'Takes precedence over every Allow ACL.' : 'ACLs that allow it apply again.'
   return isCreation ? 'Applies immediately.' : 'Clients that need this ACL fail immediately.'
 }

@@ -86,8 +86,8 @@ export function createChangesService(
   const unstage = (connectionId: ConnectionId, targets: ReadonlySet<string>) => {
     passwords.remove(connectionId, targets)
     const plan = plans.get(connectionId)
-    const kept = plan.filter((change) => !targets.has(targetOf(change)))
-    if (kept.length < plan.length) plans.put(connectionId, kept)
+    const remainingChanges = plan.filter((change) => !targets.has(targetOf(change)))
+    if (remainingChanges.length < plan.length) plans.put(connectionId, remainingChanges)
   }
   return {
     plan: ({ connectionId }, { signal }) =>
@@ -144,12 +144,12 @@ async function describeAll(context: ChangeContext): Promise<readonly (ChangeText
   const texts = new Map<ClusterChange, ChangeText>()
   await Promise.all(
     Object.keys(HANDLERS).map(async (type) => {
-      const ofType = changes.filter((change) => change.type === type)
-      const [first] = ofType
+      const changesOfType = changes.filter((change) => change.type === type)
+      const [first] = changesOfType
       if (first === undefined) return
-      const described = await handlerOf(first).describe(ofType, context)
-      for (const [index, text] of described.entries()) {
-        const change = ofType[index]
+      const descriptions = await handlerOf(first).describe(changesOfType, context)
+      for (const [index, text] of descriptions.entries()) {
+        const change = changesOfType[index]
         if (change !== undefined) texts.set(change, text)
       }
     }),
@@ -177,19 +177,19 @@ async function applyAll(
   }
   const order = [...changes.keys()].sort((a, b) => Number(isLast(a)) - Number(isLast(b)))
   const hasOthers = order.some((index) => !isLast(index))
-  let haveOthersWorked = true
+  let haveOthersSucceeded = true
   for (const index of order) {
     const item = changes[index]
     const text = texts[index]
     if (item === undefined || text === undefined) continue
     const target = targetOf(item.change)
-    if (isLast(index) && hasOthers && !haveOthersWorked) {
+    if (isLast(index) && hasOthers && !haveOthersSucceeded) {
       const error = 'Not deleted, because another change failed.'
       results.set(index, { target, state: 'skipped', error, undo: null })
       continue
     }
     const error = await applyOne({ ...item, change: context.changes[index] ?? item.change }, text, context)
-    if (!isLast(index) && error !== null) haveOthersWorked = false
+    if (!isLast(index) && error !== null) haveOthersSucceeded = false
     const undo = error === null ? await undoOf(item.change, text, context) : null
     access.record({
       connectionId,
@@ -227,8 +227,8 @@ async function applyOne(
     return null
   } catch (error) {
     if (context.signal.aborted) throw error
-    const converted = toAppError(error, 'The change')
-    return converted instanceof Error ? converted.message : String(converted)
+    const appError = toAppError(error, 'The change')
+    return appError instanceof Error ? appError.message : String(appError)
   }
 }
 

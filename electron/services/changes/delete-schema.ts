@@ -76,10 +76,10 @@ async function findReferences(
     version,
     ids: await registry.referencingIds(subject, version, signal),
   }))
-  const used = users.find(({ ids }) => ids.length > 0)
-  return used === undefined
+  const referencedVersion = users.find(({ ids }) => ids.length > 0)
+  return referencedVersion === undefined
     ? null
-    : `Other schemas refer to version ${used.version}: ${used.ids.map((id) => `id ${id}`).join(', ')}.`
+    : `Other schemas refer to version ${referencedVersion.version}: ${referencedVersion.ids.map((id) => `id ${id}`).join(', ')}.`
 }
 
 function problemOf(

@@ -10,8 +10,8 @@ export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTo
   describe: async (changes, { client, address, signal }) => {
     const names = [...new Set(changes.map(({ topic }) => topic))]
     const { topics } = await client.metadata({ topics: names, fresh: true, signal })
-    const known = [...topics.values()].filter(({ error }) => error === null)
-    const counts = await countRecords(client, known, signal)
+    const existingTopics = [...topics.values()].filter(({ error }) => error === null)
+    const counts = await countRecords(client, existingTopics, signal)
     return changes.map(({ topic }) => {
       const count = counts.get(topic)
       return {
@@ -24,7 +24,7 @@ export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTo
         isPermanent: true,
         command: kafkaCommand(address, ['kafka-topics.sh', '--delete', '--topic', topic]),
         undo: null,
-        problem: known.some(({ name }) => name === topic) ? null : `Topic ${topic} does not exist.`,
+        problem: existingTopics.some(({ name }) => name === topic) ? null : `Topic ${topic} does not exist.`,
       }
     })
   },

@@ -75,8 +75,10 @@ async function problemOf(
 ): Promise<string | null> {
   const { subject, schema } = change
   const request = { method: 'POST', body: schemaBody(schema), signal } as const
-  const same = await orNull(client.request(SameVersion, { ...request, path: subjectPath(subject) }))
-  if (same !== null) return `Version ${same.version} already has this schema.`
+  const identicalVersion = await orNull(
+    client.request(SameVersion, { ...request, path: subjectPath(subject) }),
+  )
+  if (identicalVersion !== null) return `Version ${identicalVersion.version} already has this schema.`
   const isLevelChanged = changes
     .slice(0, changes.indexOf(change))
     .some((earlier) => earlier.type === 'schemaCompatibility' && earlier.subject === subject)

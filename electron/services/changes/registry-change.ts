@@ -42,8 +42,8 @@ export function describeEach<Change>(
       return { ...text, ...(await read(change, registryOf(context))) }
     } catch (error) {
       if (context.signal.aborted) throw error
-      const converted = toAppError(error, 'The request')
-      return { ...text, problem: converted instanceof Error ? converted.message : String(converted) }
+      const appError = toAppError(error, 'The request')
+      return { ...text, problem: appError instanceof Error ? appError.message : String(appError) }
     }
   })
 }

@@ -39,11 +39,11 @@ export const schemaMode: ChangeHandler<SchemaMode> = {
         ])
         const textOf = (value: string | null) =>
           value ?? (subject === null ? 'READWRITE' : `default, ${inherited ?? 'READWRITE'}`)
-        const known = RegistryMode.nullable().safeParse(own)
+        const parsedMode = RegistryMode.nullable().safeParse(own)
         return {
           before: textOf(own),
           after: textOf(mode),
-          undo: known.success ? { type, subject, mode: known.data } : null,
+          undo: parsedMode.success ? { type, subject, mode: parsedMode.data } : null,
         }
       },
     }),

@@ -12,12 +12,12 @@ export const topicConfig: ChangeHandler<TopicConfig> = {
   targetOf: ({ topic, config }) => `topicConfig/${topic}/${config}`,
   describe: async (changes, context) => {
     const topics = [...new Set(changes.map(({ topic }) => topic))]
-    const described = await context.client.admin.describeConfigs(
+    const configResults = await context.client.admin.describeConfigs(
       topics.map((name) => ({ type: 'topic', name })),
       { signal: context.signal },
     )
     const byTopic = new Map(
-      described.map(({ name, error, configs }) => [name, { error, configs: toConfigEntries(configs) }]),
+      configResults.map(({ name, error, configs }) => [name, { error, configs: toConfigEntries(configs) }]),
     )
     return Promise.all(changes.map((change) => describeOne(change, byTopic.get(change.topic), context)))
   },
@@ -68,8 +68,8 @@ async function problemOf(change: TopicConfig, context: ChangeContext): Promise<s
     await alter(change, { ...context, validateOnly: true })
     return null
   } catch (error) {
-    const converted = toAppError(error, 'The check')
-    return converted instanceof Error ? converted.message : String(converted)
+    const appError = toAppError(error, 'The check')
+    return appError instanceof Error ? appError.message : String(appError)
   }
 }
 

@@ -62,9 +62,9 @@ export const deleteUser: ChangeHandler<Extract<ClusterChange, { type: 'deleteUse
     })
   },
   apply: async ({ user }, { client: { admin }, signal }) => {
-    const found = (await admin.listScramUsers({ signal })).find(({ name }) => name === user)
+    const existingUser = (await admin.listScramUsers({ signal })).find(({ name }) => name === user)
     // Kafka changes only one credential of a user per request.
-    for (const mechanism of found?.mechanisms ?? [])
+    for (const mechanism of existingUser?.mechanisms ?? [])
       await admin.deleteScramCredential({ user, mechanism }, { signal })
   },
 }

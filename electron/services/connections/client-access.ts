@@ -61,15 +61,15 @@ function loginOf(security: ConnectionSecurity, secrets: ConnectionSecrets): Sasl
   const { password = '', sessionToken = '' } = secrets
   if (mechanism === 'GSSAPI') return { mechanism, serviceName: security.serviceName || 'kafka' }
   const [userLabel, passwordLabel] = LOGIN_LABELS[mechanism]
-  if (username === '') throw missing(userLabel, 'username')
-  if (password === '') throw missing(passwordLabel, 'password')
+  if (username === '') throw missingSettingError(userLabel, 'username')
+  if (password === '') throw missingSettingError(passwordLabel, 'password')
   switch (mechanism) {
     case 'PLAIN':
     case 'SCRAM-SHA-256':
     case 'SCRAM-SHA-512':
       return { mechanism, username, password }
     case 'OAUTHBEARER':
-      if (tokenUrl === '') throw missing('Token endpoint URL', 'tokenUrl')
+      if (tokenUrl === '') throw missingSettingError('Token endpoint URL', 'tokenUrl')
       return {
         mechanism,
         client: { tokenUrl, clientId: username, clientSecret: password, scope },
@@ -80,7 +80,7 @@ function loginOf(security: ConnectionSecurity, secrets: ConnectionSecrets): Sasl
             .filter(Boolean) ?? [],
       }
     case 'AWS_MSK_IAM':
-      if (region === '') throw missing('AWS region', 'region')
+      if (region === '') throw missingSettingError('AWS region', 'region')
       return {
         mechanism,
         credentials: { region, accessKeyId: username, secretAccessKey: password, sessionToken },
@@ -158,6 +158,6 @@ function proxyOf(
   }
 }
 
-function missing(label: string, path: string): AppError {
+function missingSettingError(label: string, path: string): AppError {
   return new AppError('invalid-input', `Fill in “${label}” of the connection.`, { detail: { path } })
 }

@@ -58,7 +58,7 @@ export function connectionTransfer({
     import: async ({ text, passphrase, isPreview }) => {
       const connections = await decodeConnections(text, passphrase)
       const saved = remote().map(toPortable)
-      const taken = names()
+      const usedNames = names()
       const results: ImportedConnection[] = []
       for (const connection of connections) {
         const { bootstrapServers } = connection
@@ -67,8 +67,8 @@ export function connectionTransfer({
           continue
         }
         // Replacing a connection would send its saved password to the servers in the file.
-        const name = freeName(connection.name, taken)
-        taken.add(name)
+        const name = freeName(connection.name, usedNames)
+        usedNames.add(name)
         if (!isPreview) await save({ ...connection, name })
         results.push({ name, bootstrapServers, outcome: name === connection.name ? 'added' : 'renamed' })
       }

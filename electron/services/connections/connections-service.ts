@@ -130,7 +130,7 @@ export class Connections implements ClusterAccess {
   client(connectionId: ConnectionId): KafkaClient {
     const { bootstrapServers, name } = this.#profile(connectionId)
     if (bootstrapServers === '') {
-      throw new AppError('not-connected', `${name} is not running. Start it on the page Local cluster.`, {
+      throw new AppError('not-connected', `${name} is not running. Start it on the Local cluster page.`, {
         isRetriable: true,
       })
     }
@@ -296,7 +296,7 @@ export class Connections implements ClusterAccess {
     if (input.id === LOCAL_CONNECTION_ID)
       throw new AppError(
         'invalid-input',
-        'The local cluster cannot be edited here. Its settings are on the page Local cluster.',
+        'The local cluster cannot be edited here. Its settings are on the Local cluster page.',
       )
     if (input.id !== undefined) this.#profile(input.id)
     else if (profiles.all().length >= MAX_PROFILES)

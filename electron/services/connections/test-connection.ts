@@ -51,13 +51,23 @@ async function* testServers(context: TestContext): AsyncGenerator<TestStep, stri
   const isDirect = (access?.proxy ?? null) === null // a proxy resolves the names itself
   const steps = [
     ...(isDirect ? [['resolve', (server: string) => resolve(server)] as const] : []),
-    ['connect', (server: string) => connect(layerOf(context, { sasl: null, tls: null }), server)] as const,
+    [
+      'connect',
+      (server: string) => connect(withAccessOverrides(context, { sasl: null, tls: null }), server),
+    ] as const,
     ...((access?.tls ?? null) === null
       ? []
-      : [['tls', (server: string) => testTls(layerOf(context, { sasl: null }), server)] as const]),
+      : [
+          ['tls', (server: string) => testTls(withAccessOverrides(context, { sasl: null }), server)] as const,
+        ]),
     ...((access?.sasl ?? null) === null
       ? []
-      : [['sasl', (server: string) => testSasl(layerOf(context, {}), server, settings.security)] as const]),
+      : [
+          [
+            'sasl',
+            (server: string) => testSasl(withAccessOverrides(context, {}), server, settings.security),
+          ] as const,
+        ]),
   ]
   for (const server of servers) {
     let isReachable = true
@@ -81,7 +91,7 @@ async function withProtocolAdvice(context: TestContext, step: TestStep): Promise
 }
 
 /** Returns a context with some client settings turned off, to test TCP, TLS and SASL separately. */
-function layerOf(context: TestContext, without: Partial<ClientAccess>): StepContext {
+function withAccessOverrides(context: TestContext, without: Partial<ClientAccess>): StepContext {
   const { runtime, signal, access } = context
   if (access === null) return context
   return { signal, runtime: { ...runtime, network: securedNetwork(runtime, { ...access, ...without }) } }
@@ -101,11 +111,11 @@ async function testSasl(context: StepContext, server: string, { mechanism, usern
 }
 
 async function* testCluster(context: TestContext, servers: readonly string[]): AsyncGenerator<TestStep> {
-  const full = layerOf(context, {})
+  const securedContext = withAccessOverrides(context, {})
   const client = new KafkaClient({
     bootstrapServers: servers,
     clientId: 'loupe-test',
-    runtime: full.runtime,
+    runtime: securedContext.runtime,
   })
   const target = servers.join(',')
   const limits = { timeoutMs: STEP_TIMEOUT_MS, signal: context.signal }
@@ -122,17 +132,17 @@ async function* testCluster(context: TestContext, servers: readonly string[]): A
       const metadata = await client.metadata({ ...limits, fresh: true })
       return `Brokers: ${metadata.brokers.length}, topics: ${metadata.topics.size}`
     })
-    const advertised = brokers.map(({ host, port }) => `${host}:${port}`)
-    for (const [index, address] of advertised.slice(0, MAX_ADVERTISED).entries()) {
+    const advertisedAddresses = brokers.map(({ host, port }) => `${host}:${port}`)
+    for (const [index, address] of advertisedAddresses.slice(0, MAX_ADVERTISED).entries()) {
       if (context.signal.aborted) return
       const brokerId = brokers[index]?.brokerId ?? -1
       const step = await runStep(context, { step: 'advertised', target: address }, async () => {
-        await openOnce(full, address)
+        await openOnce(securedContext, address)
         return `Broker ${brokerId} responds at its advertised address`
       })
-      const others = context.servers.filter((server) => !advertised.includes(server))
+      const others = context.servers.filter((server) => !advertisedAddresses.includes(server))
       yield step.outcome === 'failed'
-        ? { ...step, suggestedAddress: await findAddressOf(brokerId, others, full) }
+        ? { ...step, suggestedAddress: await findAddressOf(brokerId, others, securedContext) }
         : step
     }
     yield await runStep(context, { step: 'permissions', target }, () => checkPermissions(client, limits))

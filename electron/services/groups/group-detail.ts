@@ -45,15 +45,15 @@ export async function readGroup(
     )
   }
   const owners = ownersOf(group.members)
-  const known = new Map(offsets.map((one) => [partitionKey(one), one]))
-  const requested = [...new Set([...owners.keys(), ...known.keys()])].map((key) => {
-    const { topic, partition } = owners.get(key) ?? known.get(key) ?? { topic: '', partition: 0 }
+  const offsetsByKey = new Map(offsets.map((one) => [partitionKey(one), one]))
+  const requested = [...new Set([...owners.keys(), ...offsetsByKey.keys()])].map((key) => {
+    const { topic, partition } = owners.get(key) ?? offsetsByKey.get(key) ?? { topic: '', partition: 0 }
     return { key, topic, partition }
   })
   const bounds = await readBounds(client, requested, signal)
   const partitions = requested
     .map(({ key, topic, partition }, index): GroupPartition => {
-      const groupOffset = known.get(key)
+      const groupOffset = offsetsByKey.get(key)
       const { start, end } = bounds[index] ?? {}
       const endOffset = end?.error === null ? end.offset : null
       return {

@@ -101,19 +101,19 @@ async function readSummaries(
     signal,
   )
   return groupIds.flatMap((groupId): GroupSummary[] => {
-    const one = byId.get(groupId)
-    if (one === undefined) return []
-    const { group, error } = one
-    const groupOffsets = one.offsets.filter(({ offset }) => offset !== null)
+    const groupWithOffsets = byId.get(groupId)
+    if (groupWithOffsets === undefined) return []
+    const { group, error } = groupWithOffsets
+    const groupOffsets = groupWithOffsets.offsets.filter(({ offset }) => offset !== null)
     const lags = groupOffsets.map((groupOffset) =>
       lagAt(group, groupOffset, endOf.get(partitionKey(groupOffset)) ?? null),
     )
-    const assigned = group.members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic))
+    const assignedTopics = group.members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic))
     return [
       {
         groupId,
         memberCount: group.error === null ? group.members.length : null,
-        topics: [...new Set([...groupOffsets.map(({ topic }) => topic), ...assigned])].sort(),
+        topics: [...new Set([...groupOffsets.map(({ topic }) => topic), ...assignedTopics])].sort(),
         ...sumOfLags(lags),
         coordinatorId: group.coordinatorId < 0 ? null : group.coordinatorId,
         error: rowError(error),

@@ -11,12 +11,12 @@ export const OFFSETS_TOPIC = '__consumer_offsets'
  * @returns broker ids in ascending order.
  */
 export function missingCoordinators(failed: readonly number[], metadata: ClusterMetadata): number[] {
-  const running = new Set(metadata.brokers.map(({ brokerId }) => brokerId))
+  const liveBrokerIds = new Set(metadata.brokers.map(({ brokerId }) => brokerId))
   const leaderless = (metadata.topics.get(OFFSETS_TOPIC)?.partitions ?? []).filter(
     ({ leaderId }) => leaderId < 0,
   )
   const missing = leaderless.flatMap(({ replicas, offlineReplicas }) =>
-    replicas.filter((brokerId) => !running.has(brokerId) || offlineReplicas.includes(brokerId)),
+    replicas.filter((brokerId) => !liveBrokerIds.has(brokerId) || offlineReplicas.includes(brokerId)),
   )
   return [...new Set([...failed, ...missing])].sort((a, b) => a - b)
 }

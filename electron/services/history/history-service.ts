@@ -60,9 +60,9 @@ export function createHistoryService({ store, clock, last }: HistoryParts): AppS
   const figuresOf = async (connectionId: ConnectionId, groups: readonly GroupSample[], timeMs: number) => {
     const totals = groups.map(({ groupId }): SeriesName => ({ groupId, topic: '', partition: -1 }))
     const lastS = Math.round(timeMs / 1_000)
-    const mostDelayed = groups.map(partitionWithLargestLag)
+    const largestLagSeries = groups.map(partitionWithLargestLag)
     const ages = await store.ages(connectionId, {
-      names: mostDelayed.flatMap((partition) => partition ?? []),
+      names: largestLagSeries.flatMap((partition) => partition ?? []),
       sinceS: lastS - HOUR_S,
     })
     const rates = await store.rates(connectionId, { names: totals, sinceS: lastS - RATE_S })
@@ -77,7 +77,7 @@ export function createHistoryService({ store, clock, last }: HistoryParts): AppS
         behind:
           lagRecords === 0
             ? { seconds: 0, isMinimum: false }
-            : (ages.get(mostDelayed[index] ?? CLUSTER) ?? null),
+            : (ages.get(largestLagSeries[index] ?? CLUSTER) ?? null),
         readPerSecond: consumed,
         writtenPerSecond: produced,
         zeroInSeconds: timeToZero({ lagRecords, consumed, produced }),

@@ -214,9 +214,9 @@ export class HistoryStore {
     const rates = new Map<string, Map<number, number>>()
     for (const row of rows) {
       const topic = nameById.get(Number(row['series']))?.topic ?? ''
-      const ofTopic = rates.get(topic) ?? new Map<number, number>()
-      ofTopic.set(Number(row['bucket']), (numberOf(row, 'produced') ?? 0) / bucketS)
-      rates.set(topic, ofTopic)
+      const ratesByBucket = rates.get(topic) ?? new Map<number, number>()
+      ratesByBucket.set(Number(row['bucket']), (numberOf(row, 'produced') ?? 0) / bucketS)
+      rates.set(topic, ratesByBucket)
     }
     return rates
   }

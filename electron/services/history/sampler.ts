@@ -11,7 +11,7 @@ import { readSweep, type SampledMember, type Sweep } from './read-sweep.ts'
 export const SAMPLE_INTERVAL_MS = 10_000
 
 /** Sampling takes at most this fraction of wall-clock time, so a large or slow cluster is sampled less often. */
-const MAX_BUSY_PART = 0.05
+const MAX_BUSY_FRACTION = 0.05
 
 /** Counts over a longer interval are not stored: the app was suspended, or the cluster was not reachable. */
 const MAX_GAP_MS = 15 * 60_000
@@ -98,7 +98,7 @@ export class Sampler {
       // Back off only after two slow samples in a row. One sample is often slow during a failure, when the history
       // matters most.
       const durationMs = clock.monotonicMs() - startedAtMs
-      cluster.nextSampleMs = startedAtMs + Math.min(durationMs, cluster.lastDurationMs) / MAX_BUSY_PART
+      cluster.nextSampleMs = startedAtMs + Math.min(durationMs, cluster.lastDurationMs) / MAX_BUSY_FRACTION
       cluster.lastDurationMs = durationMs
       await this.#store(id, previous, current)
     } catch (error) {

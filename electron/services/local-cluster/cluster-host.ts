@@ -66,7 +66,7 @@ export class ClusterHost {
   /** Duration of the last start of the whole cluster. Starting single nodes does not change it. */
   #readyMs: number | null = null
   /** The last start, stop or reset. These operations run one after another. */
-  #tail: Promise<unknown> = Promise.resolve()
+  #lastOperation: Promise<unknown> = Promise.resolve()
 
   constructor(options: ClusterHostOptions) {
     this.#options = options
@@ -277,7 +277,7 @@ export class ClusterHost {
 
   async dispose(): Promise<void> {
     this.#stopTimer()
-    await this.#tail.catch(() => {}) // the caller of the earlier operation handles the error
+    await this.#lastOperation.catch(() => {}) // the caller of the earlier operation handles the error
     await this.#close()
   }
 
@@ -341,7 +341,7 @@ export class ClusterHost {
   }
 
   #enqueue(task: () => Promise<void>): Promise<void> {
-    const run = this.#tail
+    const run = this.#lastOperation
       .catch(() => {}) // the caller of the earlier operation handles the error
       .then(() => asClusterErrors(task))
       .catch((error: unknown) => {
@@ -349,7 +349,7 @@ export class ClusterHost {
         throw error
       })
       .finally(() => this.#notify())
-    this.#tail = run
+    this.#lastOperation = run
     run.catch(() => {}) // the caller handles the error
     return run
   }
@@ -366,8 +366,8 @@ export class ClusterHost {
 
 function isCutOff({ controllers, faults }: LocalCluster, nodeId: number): boolean {
   const cutFrom = faults.cutFrom(nodeId)
-  const lost = controllers.filter((controller) => cutFrom.includes(controller.nodeId))
-  return lost.length * 2 >= controllers.length
+  const unreachableControllers = controllers.filter((controller) => cutFrom.includes(controller.nodeId))
+  return unreachableControllers.length * 2 >= controllers.length
 }
 
 function stateOf(cluster: LocalCluster, nodeId: number): string | undefined {

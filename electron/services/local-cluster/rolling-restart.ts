@@ -33,7 +33,7 @@ export class RollingRestarts {
   readonly #options: RollingRestartsOptions
   readonly #listeners = new Set<() => void>()
   #last: RollingRestart | null = null
-  #running: AbortController | null = null
+  #abortController: AbortController | null = null
 
   constructor(options: RollingRestartsOptions) {
     this.#options = options
@@ -51,7 +51,7 @@ export class RollingRestarts {
 
   /** @throws AppError cluster-error during another rolling restart, or while a broker is not running. */
   start(): void {
-    if (this.#running !== null)
+    if (this.#abortController !== null)
       throw new AppError('cluster-error', 'A rolling restart is already running. Wait for it, or cancel it.')
     const brokers = this.#options.host.nodes.filter(({ role }) => role !== 'controller')
     const [first] = brokers
@@ -60,8 +60,8 @@ export class RollingRestarts {
         'cluster-error',
         'A rolling restart is possible only while all brokers are running. Start the stopped brokers first.',
       )
-    const running = new AbortController()
-    this.#running = running
+    const controller = new AbortController()
+    this.#abortController = controller
     this.#last = {
       state: 'running',
       nodeId: first.id,
@@ -76,13 +76,13 @@ export class RollingRestarts {
     this.#notify()
     void this.#run(
       brokers.map(({ id }) => id),
-      running.signal,
+      controller.signal,
     )
   }
 
   /** Cancels the rolling restart after the current broker has restarted. */
   cancel(): void {
-    this.#running?.abort()
+    this.#abortController?.abort()
   }
 
   dispose(): void {
@@ -126,7 +126,7 @@ export class RollingRestarts {
   }
 
   #end(change: Partial<RollingRestart>): void {
-    this.#running = null
+    this.#abortController = null
     this.#change({ ...change, endedAtMs: this.#options.clock.nowMs() })
   }
 

@@ -35,19 +35,19 @@ export class TrafficLog {
 
   /** Call it every second. Readings that were already added are ignored. */
   addNode(nodeId: number, counts: readonly NodeCount[]): void {
-    const known = this.#countsByNode.get(nodeId) ?? []
-    const lastMs = known.at(-1)?.atMs ?? 0
-    const added = counts.filter(({ atMs }) => atMs > lastMs)
-    const oldestMs = (added.at(-1)?.atMs ?? lastMs) - KEPT_MS
-    const expired = known.findIndex(({ atMs }) => atMs >= oldestMs)
-    if (expired > 0) known.splice(0, expired)
-    known.push(...added)
-    this.#countsByNode.set(nodeId, known)
+    const storedCounts = this.#countsByNode.get(nodeId) ?? []
+    const lastMs = storedCounts.at(-1)?.atMs ?? 0
+    const newCounts = counts.filter(({ atMs }) => atMs > lastMs)
+    const oldestMs = (newCounts.at(-1)?.atMs ?? lastMs) - KEPT_MS
+    const expiredCount = storedCounts.findIndex(({ atMs }) => atMs >= oldestMs)
+    if (expiredCount > 0) storedCounts.splice(0, expiredCount)
+    storedCounts.push(...newCounts)
+    this.#countsByNode.set(nodeId, storedCounts)
   }
 
   addDemo(atMs: number, delays: DemoDelays): void {
-    const kept = this.#delays.filter((sample) => sample.atMs >= atMs - KEPT_MS)
-    this.#delays = [...kept, { atMs, delays }]
+    const recentSamples = this.#delays.filter((sample) => sample.atMs >= atMs - KEPT_MS)
+    this.#delays = [...recentSamples, { atMs, delays }]
   }
 
   between(fromMs: number, toMs: number): Traffic {

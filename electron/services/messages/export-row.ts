@@ -32,13 +32,13 @@ function wholePayload(
   decoded: SchemaText | null,
 ): PayloadPreview {
   if (bytes === null) return { kind: 'null', sizeBytes: -1, text: '', isTruncated: false }
-  const whole = { sizeBytes: bytes.length, isTruncated: false }
-  if (bytes.length === 0) return { ...whole, kind: 'empty', text: '' }
-  if (decoded !== null && 'text' in decoded) return { ...whole, kind: 'json', text: decoded.text }
+  const sizeFields = { sizeBytes: bytes.length, isTruncated: false }
+  if (bytes.length === 0) return { ...sizeFields, kind: 'empty', text: '' }
+  if (decoded !== null && 'text' in decoded) return { ...sizeFields, kind: 'json', text: decoded.text }
   const text = format === 'auto' ? decodeStart(bytes, bytes.length) : decodeAs(bytes, format)
-  if (text === null) return { ...whole, kind: 'binary', text: bytes.toString('base64') }
+  if (text === null) return { ...sizeFields, kind: 'binary', text: bytes.toString('base64') }
   return {
-    ...whole,
+    ...sizeFields,
     kind: typeof format === 'object' || (format === 'auto' && isJson(text)) ? 'json' : 'text',
     text,
   }

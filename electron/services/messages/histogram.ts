@@ -22,7 +22,7 @@ const LOOKUP_TIMEOUT_MS = 8_000
 const MAX_TIMESTAMP = -3
 
 /** If the records fill less than this fraction of the bars, the time range is narrowed. */
-const MIN_FILLED_PART = 0.25
+const MIN_FILLED_FRACTION = 0.25
 /** Maximum number of times that the boundaries are calculated. */
 const MAX_ROUNDS = 4
 
@@ -40,18 +40,18 @@ export async function estimateHistogram(
   { signal, clock }: { readonly signal: AbortSignal; readonly clock: Pick<Clock, 'nowMs'> },
 ): Promise<Histogram> {
   const plan = await planScan(source, asScan(input), signal)
-  const filled = plan.ranges.filter(({ from, to }) => from < to)
-  const recordCount = filled.reduce((sum, { from, to }) => sum + to - from, 0)
+  const nonEmptyRanges = plan.ranges.filter(({ from, to }) => from < to)
+  const recordCount = nonEmptyRanges.reduce((sum, { from, to }) => sum + to - from, 0)
   const missingPartitions = plan.unreadable.map(({ partition }) => partition)
   if (recordCount === 0) return { fromMs: 0, toMs: 0, counts: [], recordCount, missingPartitions }
-  const lookup = { source, input, signal, ranges: sampleOf(filled) }
+  const lookup = { source, input, signal, ranges: sampleOf(nonEmptyRanges) }
   let span = await timeSpan(lookup, clock.nowMs())
-  let counts = await countsOf(lookup, bordersOf(span, input.bucketCount))
+  let counts = await countsOf(lookup, bucketBoundaries(span, input.bucketCount))
   for (let round = 1; round < MAX_ROUNDS; round += 1) {
-    const closer = narrowed(span, counts)
+    const closer = narrowSpan(span, counts)
     if (closer === null) break
     span = closer
-    counts = await countsOf(lookup, bordersOf(span, input.bucketCount))
+    counts = await countsOf(lookup, bucketBoundaries(span, input.bucketCount))
   }
   const sampledCount = counts.reduce((sum, count) => sum + count, 0)
   const factor = recordCount / Math.max(1, sampledCount)
@@ -106,7 +106,7 @@ function offsetsAt({ source, input, signal, ranges }: Lookup, timestampMs: numbe
 }
 
 /** Returns the boundaries between `bucketCount` bars. */
-function bordersOf({ fromMs, toMs }: TimeSpan, bucketCount: number): readonly number[] {
+function bucketBoundaries({ fromMs, toMs }: TimeSpan, bucketCount: number): readonly number[] {
   const width = (toMs - fromMs) / bucketCount
   return Array.from({ length: bucketCount - 1 }, (_, index) => Math.round(fromMs + width * (index + 1)))
 }
@@ -135,10 +135,10 @@ function clamp(offset: number, from: number, to: number): number {
 }
 
 /** Returns the time range of the bars with records if they are a small part of all bars, and null otherwise. */
-function narrowed({ fromMs, toMs }: TimeSpan, counts: readonly number[]): TimeSpan | null {
+function narrowSpan({ fromMs, toMs }: TimeSpan, counts: readonly number[]): TimeSpan | null {
   const first = counts.findIndex((count) => count > 0)
   const last = counts.findLastIndex((count) => count > 0)
   const width = (toMs - fromMs) / counts.length
-  if (first < 0 || (last - first + 1) / counts.length >= MIN_FILLED_PART || width < 1) return null
+  if (first < 0 || (last - first + 1) / counts.length >= MIN_FILLED_FRACTION || width < 1) return null
   return { fromMs: Math.floor(fromMs + first * width), toMs: Math.ceil(fromMs + (last + 1) * width) }
 }

@@ -26,7 +26,7 @@ const INVALID = -1
 const MAX_DEPTH = 200
 
 /** Bytes that need no escaping in a string. */
-const PLAIN = Uint8Array.from({ length: 256 }, (_, byte) =>
+const UNESCAPED_BYTES = Uint8Array.from({ length: 256 }, (_, byte) =>
   byte < 0x20 || byte === QUOTE || byte === BACKSLASH ? 0 : 1,
 )
 const LITERALS = ['true', 'false', 'null'].map((text) => Buffer.from(text))
@@ -130,7 +130,7 @@ function endOfString({ bytes, end }: ByteRange, start: number): number {
   while (at < end) {
     const byte = bytes[at] as number // `end` is within the buffer
     at += 1
-    if (PLAIN[byte] === 1) continue
+    if (UNESCAPED_BYTES[byte] === 1) continue
     if (byte === QUOTE) return at
     if (byte !== BACKSLASH || at >= end) return INVALID
     const escaped = bytes[at] as number // checked above

@@ -15,7 +15,7 @@ export type PayloadSearch = (record: RecordView, part: PayloadPart) => boolean
 export function compilePayloadSearch(text: string, isCaseSensitive: boolean): PayloadSearch {
   const piece = searchablePiece(text, isCaseSensitive)
   const bytes = piece.replace(ESCAPE_END, '')
-  if (bytes === '' || isGenerated(piece)) return () => true
+  if (bytes === '' || mayMatchGeneratedText(piece)) return () => true
   const search = compileByteSearch(bytes, isCaseSensitive)
   const isInNames = compileNameSearch(piece)
   return (record, part) => {
@@ -45,7 +45,7 @@ const ESCAPE_END = /^(?:[bfnrt]|u?0{0,2}[01]?[\da-f]?)/i
 const WORDS = ['true', 'false', 'null', 'nan', 'infinity', 'dt', 'e', 'm', 'p', 's', 'z']
 
 /** Returns true if the search term could match text that the decoder generates, such as a number or a date. */
-function isGenerated(text: string): boolean {
+function mayMatchGeneratedText(text: string): boolean {
   const words = text.toLowerCase().match(/[a-z]+/g) ?? []
   return (
     /^[\w+,.:[\]{}-]*$/.test(text) &&
@@ -55,14 +55,14 @@ function isGenerated(text: string): boolean {
 
 /** Returns true if a name in the schema contains the search term, or if decoding changes the bytes of its strings. */
 function compileNameSearch(text: string): (codec: SchemaCodec) => boolean {
-  const known = new WeakMap<SchemaCodec, boolean>()
+  const resultsByCodec = new WeakMap<SchemaCodec, boolean>()
   const lowerCase = text.toLowerCase()
   return (codec) => {
-    const isKnown = known.get(codec)
+    const isKnown = resultsByCodec.get(codec)
     if (isKnown !== undefined) return isKnown
     const isFound =
       codec.names()?.some((name) => JSON.stringify(name).toLowerCase().includes(lowerCase)) ?? true
-    known.set(codec, isFound)
+    resultsByCodec.set(codec, isFound)
     return isFound
   }
 }

@@ -74,10 +74,10 @@ export async function payloadOf(
   if (bytes === null) return { kind: 'null', sizeBytes: -1, text: null, base64: null, undecodedReason: null }
   if (bytes.length === 0) return { kind: 'empty', sizeBytes: 0, text: '', base64: '', undecodedReason: null }
   const result = await decoder.decode(bytes, source)
-  const whole = { sizeBytes: bytes.length, base64: bytes.toString('base64') }
+  const rawFields = { sizeBytes: bytes.length, base64: bytes.toString('base64') }
   return result.isDecoded
-    ? { ...whole, kind: result.kind, text: result.text, undecodedReason: null }
-    : { ...whole, kind: 'binary', text: null, undecodedReason: result.reason }
+    ? { ...rawFields, kind: result.kind, text: result.text, undecodedReason: null }
+    : { ...rawFields, kind: 'binary', text: null, undecodedReason: result.reason }
 }
 
 /** Returns the beginning of a large value. Decodes only this part. */

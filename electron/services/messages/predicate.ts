@@ -129,8 +129,8 @@ function argumentsOf(record: RecordView, partition: number, usedParts: UsedParts
 function valueText(record: RecordView, fields: readonly Buffer[] | null): string | null {
   const bytes = record.value()
   if (bytes === null) return null
-  const used = fields === null ? null : jsonFields({ bytes, start: 0, end: bytes.length }, fields)
-  return used ?? bytes.toString('utf8')
+  const usedFieldsJson = fields === null ? null : jsonFields({ bytes, start: 0, end: bytes.length }, fields)
+  return usedFieldsJson ?? bytes.toString('utf8')
 }
 
 /** Returns the headers as a JSON object. If a key repeats, its last value is used. */

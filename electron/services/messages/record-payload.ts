@@ -77,16 +77,16 @@ async function describeSchema(
   }: { readonly part: PayloadPart; readonly topic: string; readonly schemas: SchemaDecoders | null },
 ): Promise<PayloadSchema> {
   const { key, isInHeader } = payload
-  const unknown = { key, isInHeader, type: null, subject: null, version: null, message: null }
-  if ('reason' in decoder) return unknown
+  const unknownSchema = { key, isInHeader, type: null, subject: null, version: null, message: null }
+  if ('reason' in decoder) return unknownSchema
   // The payload is still useful if the subject lookup fails.
   const versions = typeof key === 'number' ? await schemas?.registry.versionsOf(key).catch(() => []) : []
-  const own = versions?.findLast(({ subject }) => subject === `${topic}-${part}`) ?? versions?.[0]
+  const subjectVersion = versions?.findLast(({ subject }) => subject === `${topic}-${part}`) ?? versions?.[0]
   return {
-    ...unknown,
+    ...unknownSchema,
     type: decoder.schema.type,
-    subject: own?.subject ?? null,
-    version: own?.version ?? null,
+    subject: subjectVersion?.subject ?? null,
+    version: subjectVersion?.version ?? null,
     message: messageOf({ payload, decoder }),
   }
 }

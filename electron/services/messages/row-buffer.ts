@@ -52,8 +52,8 @@ export class RowBuffer {
   }
 
   /** Drops rows from the front until the buffer fits the limits. Keeps at least one row. */
-  keepLast(most: { readonly rows: number; readonly bytes: number }): void {
-    while (this.length > 1 && (this.length > most.rows || this.#sizeBytes > most.bytes)) this.takeFirst()
+  keepLast(limits: { readonly rows: number; readonly bytes: number }): void {
+    while (this.length > 1 && (this.length > limits.rows || this.#sizeBytes > limits.bytes)) this.takeFirst()
   }
 
   #forget(row: RecordPreview): void {

@@ -56,7 +56,7 @@ export class PartitionCursor {
   readonly #backlogEnd: number
   /** In a newest-first scan, all offsets from this one on were read. */
   #unread: number
-  #found = new RowBuffer()
+  #windowRows = new RowBuffer()
   #window: number
   /** First offset of the window that is being read; null between windows. */
   #windowStart: number | null = null
@@ -148,10 +148,13 @@ export class PartitionCursor {
       this.rows.push(row)
       return this.rows.length < this.#share.rows && this.rows.sizeBytes < this.#share.bytes
     }
-    this.#found.push(row)
-    if (this.#found.length >= this.#share.rows * 2 || this.#found.sizeBytes >= this.#share.bytes * 2) {
+    this.#windowRows.push(row)
+    if (
+      this.#windowRows.length >= this.#share.rows * 2 ||
+      this.#windowRows.sizeBytes >= this.#share.bytes * 2
+    ) {
       // Only the last rows are needed next. The other rows are read again later.
-      this.#found.keepLast(this.#share)
+      this.#windowRows.keepLast(this.#share)
       this.#hasDropped = true
     }
     return true
@@ -202,18 +205,18 @@ export class PartitionCursor {
   }
 
   #closeWindow(windowStart: number): void {
-    const first = this.#found.first
+    const first = this.#windowRows.first
     assert(this.rows.length === 0, 'a window is read after the rows of the previous one were taken')
     this.#unread = this.#hasDropped && first !== undefined ? first.offset : windowStart
     const firstMs = this.#hasDropped && first !== undefined ? int64FromJson(first.timestampMs) : this.#firstMs
     this.frontierMs = firstMs ?? this.frontierMs
     if (this.#hasDropped) this.#window = Math.max(1, Math.floor(this.#window / WINDOW_GROWTH))
-    else if (this.#found.length < this.#share.rows / WINDOW_GROWTH / 2) {
+    else if (this.#windowRows.length < this.#share.rows / WINDOW_GROWTH / 2) {
       this.#window = Math.min(MAX_WINDOW, this.#window * WINDOW_GROWTH)
     }
     this.#skipped.forgetBefore(this.#unread)
-    this.rows = this.#found
-    this.#found = new RowBuffer()
+    this.rows = this.#windowRows
+    this.#windowRows = new RowBuffer()
     this.#windowStart = null
   }
 }

@@ -48,14 +48,14 @@ export async function planScan(source: PlanSource, input: ScanInput, signal: Abo
   if (input.ranges?.length === 0) return { ranges: [], unreadable: [], unread: [], isLimited: false }
   const topic = await findTopic(source, input.topic, { signal, isFresh: true })
   // A live tail also continues with partitions that it could not read before.
-  const given = input.from.type === 'live' ? undefined : input.ranges
-  const wanted = given?.map(({ partition }) => partition) ?? input.partitions
+  const requestedRanges = input.from.type === 'live' ? undefined : input.ranges
+  const requestedPartitions = requestedRanges?.map(({ partition }) => partition) ?? input.partitions
   const options = { signal, timeoutMs: PLAN_TIMEOUT_MS }
   const plan = await planRanges(
     source,
     {
       topic: topic.name,
-      partitions: choosePartitions(topic, wanted),
+      partitions: choosePartitions(topic, requestedPartitions),
       start: startOf(input),
       end: endOf(input),
       isolation: input.isolation,
@@ -69,20 +69,20 @@ export async function planScan(source: PlanSource, input: ScanInput, signal: Abo
   if (input.from.type === 'live') {
     return {
       ranges: plan.ranges.map((range) => {
-        const given = givenByPartition.get(range.partition)
-        return given === undefined
+        const requestedRange = givenByPartition.get(range.partition)
+        return requestedRange === undefined
           ? liveRange(range, plan.ranges.length)
-          : endlessRange(clip(range, { from: given.from }))
+          : endlessRange(clip(range, { from: requestedRange.from }))
       }),
       unreadable,
       unread,
       isLimited: false,
     }
   }
-  const whole = plan.ranges.map((range) =>
+  const clippedRanges = plan.ranges.map((range) =>
     clip(range, givenByPartition.get(range.partition) ?? { from: starts.get(range.partition) }),
   )
-  const { ranges, rest } = limitRanges(whole, input)
+  const { ranges, rest } = limitRanges(clippedRanges, input)
   return { ranges, unreadable, unread: [...unread, ...rest], isLimited: rest.length > 0 }
 }
 
@@ -168,8 +168,8 @@ async function givenStarts(
   const [group] = await source.admin.listGroupOffsets([from.groupId], options)
   if (group === undefined) return new Map()
   if (group.error !== null) throw group.error
-  const ofTopic = group.partitions.filter((one) => one.topic === topic && one.offset >= 0)
-  return new Map(ofTopic.map(({ partition, offset }) => [partition, clampInt64(offset)]))
+  const topicOffsets = group.partitions.filter((one) => one.topic === topic && one.offset >= 0)
+  return new Map(topicOffsets.map(({ partition, offset }) => [partition, clampInt64(offset)]))
 }
 
 /** Returns the partitions of a topic and their leaders. @throws AppError not-found; KafkaError. */
@@ -187,7 +187,7 @@ export async function findTopic(
 
 function choosePartitions(topic: TopicMetadata, wanted: readonly number[]): TopicMetadata['partitions'] {
   if (wanted.length === 0) return topic.partitions
-  const chosen = new Set(wanted)
+  const selectedPartitions = new Set(wanted)
   const missing = wanted.find((index) => index >= topic.partitions.length)
   if (missing !== undefined) {
     throw new AppError(
@@ -195,7 +195,7 @@ function choosePartitions(topic: TopicMetadata, wanted: readonly number[]): Topi
       `Topic ${topic.name} has no partition ${missing}; the last partition is ${topic.partitions.length - 1}.`,
     )
   }
-  return topic.partitions.filter(({ partition }) => chosen.has(partition))
+  return topic.partitions.filter(({ partition }) => selectedPartitions.has(partition))
 }
 
 function endOf({ to, ranges }: ScanInput): RangeEnd {

@@ -241,12 +241,12 @@ export class ScanRun {
       bytes += record.end - record.keyStart
       this.scannedRecords += 1
       cursor.noteTimestamp(record.timestampMs)
-      const shown = this.#decoded.show(record)
-      if (this.#matcher.matches(shown, cursor.partition)) {
+      const decodedRecord = this.#decoded.show(record)
+      if (this.#matcher.matches(decodedRecord, cursor.partition)) {
         this.matchedRecords += 1
         const { topicId, partition } = cursor.reader
         const row = this.#toRow(record, batch, { topicId, partition, formats, textOf: this.#decoded.textOf })
-        if (!cursor.take(this.#completeRow(row, shown, isAborted))) return false
+        if (!cursor.take(this.#completeRow(row, decodedRecord, isAborted))) return false
       }
       if (records < CLOCK_CHECK_RECORDS && bytes < CLOCK_CHECK_BYTES) return true
       records = 0
@@ -274,12 +274,12 @@ export class ScanRun {
 
   /** Adds search excerpts, and flags records of aborted transactions. */
   #completeRow(row: RecordPreview, record: RecordView, isAborted: boolean): RecordPreview {
-    const marked = isAborted ? { ...row, isAborted } : row
+    const flaggedRow = isAborted ? { ...row, isAborted } : row
     // An excerpt can start inside of a hidden field, so masked rows have none.
-    if (this.#masker !== null) return maskRow(marked, this.#masker)
-    if (this.#addExcerpt === null) return marked
+    if (this.#masker !== null) return maskRow(flaggedRow, this.#masker)
+    if (this.#addExcerpt === null) return flaggedRow
     return {
-      ...marked,
+      ...flaggedRow,
       key: this.#addExcerpt(row.key, record.key(), 'key'),
       value: this.#addExcerpt(row.value, record.value(), 'value'),
     }
@@ -301,12 +301,12 @@ export class ScanRun {
    */
   #addPartitions({ error, partitions }: TopicMetadata): void {
     if (error !== null) return
-    const known = new Set(this.cursors.map(({ partition }) => partition))
+    const openPartitions = new Set(this.cursors.map(({ partition }) => partition))
     for (const metadata of partitions) {
       const { partition, leaderId } = metadata
       if (this.#latePartitions.has(partition)) {
         if (leaderId >= 0 && !this.#openingPartitions.has(partition)) void this.#openLate(metadata)
-      } else if (!known.has(partition) && this.#input.partitions.length === 0) {
+      } else if (!openPartitions.has(partition) && this.#input.partitions.length === 0) {
         this.#open({ partition, from: 0, to: Number.MAX_SAFE_INTEGER })
       }
     }
@@ -319,10 +319,10 @@ export class ScanRun {
     const { signal } = this.#closing
     const from = this.#latePartitions.get(partition) ?? null
     try {
-      const late = { input: this.#input, partition: metadata, startMs: this.#startMs }
+      const latePartition = { input: this.#input, partition: metadata, startMs: this.#startMs }
       const range =
         from === null
-          ? await planLatePartition(this.#client, late, signal)
+          ? await planLatePartition(this.#client, latePartition, signal)
           : { partition, from, to: Number.MAX_SAFE_INTEGER }
       if (range === null || signal.aborted) return
       this.#latePartitions.delete(partition)

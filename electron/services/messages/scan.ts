@@ -36,12 +36,13 @@ export async function* scan(options: ScanOptions): AsyncGenerator<ScanEvent> {
   const run = new ScanRun({ ...options, onChange: () => changes.notify() }, plan)
   try {
     yield* readRows(options, { run, plan, changes, startedAtMs })
-    const left = run.cursors.filter(({ rest }) => rest !== null)
-    const isAtEnd = left.every(({ hasFailed, rows }) => hasFailed && rows.length === 0) && !plan.isLimited
+    const unfinishedCursors = run.cursors.filter(({ rest }) => rest !== null)
+    const isAtEnd =
+      unfinishedCursors.every(({ hasFailed, rows }) => hasFailed && rows.length === 0) && !plan.isLimited
     yield {
       type: 'done',
       reason: isAtEnd ? 'end' : 'limit',
-      rest: restOf(run, plan),
+      rest: remainingRanges(run, plan),
     }
   } finally {
     run.close()
@@ -49,13 +50,13 @@ export async function* scan(options: ScanOptions): AsyncGenerator<ScanEvent> {
 }
 
 /** Returns the ranges after the returned rows. */
-function restOf(run: ScanRun, plan: ScanPlan): ScanRange[] {
+function remainingRanges(run: ScanRun, plan: ScanPlan): ScanRange[] {
   const { cursors } = run
   // A live tail opens unreadable partitions later. They then have a cursor.
-  const known = new Set(cursors.map(({ partition }) => partition))
+  const openPartitions = new Set(cursors.map(({ partition }) => partition))
   return [
     ...cursors.flatMap(({ rest }) => rest ?? []),
-    ...plan.unread.filter(({ partition }) => !known.has(partition) || plan.isLimited),
+    ...plan.unread.filter(({ partition }) => !openPartitions.has(partition) || plan.isLimited),
   ]
 }
 
@@ -149,6 +150,6 @@ function progressOf({ run, plan, startedAtMs }: ScanParts, { clock, input }: Sca
     matchedRecords: run.matchedRecords,
     scannedBytes: run.scannedBytes,
     elapsedMs: Math.round(clock.monotonicMs() - startedAtMs),
-    rest: restOf(run, plan),
+    rest: remainingRanges(run, plan),
   }
 }

@@ -29,15 +29,15 @@ export class SkippedBatchList {
     this.#pending = this.#pending.filter(({ lastOffset }) => lastOffset >= offset)
   }
 
-  /** Adds the batches for which `isPassed` returns true to the report. Returns the report. */
-  report(isPassed: (batch: SkippedBatch) => boolean): SkippedBatches | null {
+  /** Adds the batches for which `isBehindScanPosition` returns true to the report. Returns the report. */
+  report(isBehindScanPosition: (batch: SkippedBatch) => boolean): SkippedBatches | null {
     if (this.#pending.length === 0) return this.#reported
-    const passed = this.#pending.filter(isPassed)
-    const [first] = passed
+    const passedBatches = this.#pending.filter(isBehindScanPosition)
+    const [first] = passedBatches
     if (first === undefined) return this.#reported
-    this.#pending = this.#pending.filter((batch) => !isPassed(batch))
+    this.#pending = this.#pending.filter((batch) => !isBehindScanPosition(batch))
     this.#reported = {
-      batchCount: (this.#reported?.batchCount ?? 0) + passed.length,
+      batchCount: (this.#reported?.batchCount ?? 0) + passedBatches.length,
       offset: this.#reported?.offset ?? first.offset,
       reason: this.#reported?.reason ?? first.reason,
     }

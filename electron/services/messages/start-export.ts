@@ -52,7 +52,8 @@ function resultText(
 ): string {
   if (isStopped) return `Stopped. The records that were written are in ${filePath}.`
   const missing = last?.failedPartitions ?? []
-  const failed = missing.length === 0 ? '' : ` Partitions ${missing.join(', ')} could not be read completely.`
+  const failureNote =
+    missing.length === 0 ? '' : ` Partitions ${missing.join(', ')} could not be read completely.`
   const count = last?.recordCount ?? 0
-  return `${count} ${count === 1 ? 'record' : 'records'} written to ${filePath}.${failed}`
+  return `${count} ${count === 1 ? 'record' : 'records'} written to ${filePath}.${failureNote}`
 }

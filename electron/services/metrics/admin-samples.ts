@@ -97,11 +97,11 @@ export function historySamples(
     ['Empty', 0],
   ])
   for (const { state = 'Unknown' } of groups) add(states, state)
-  const produced = new Map(topicNames.map((name) => [name, 0]))
+  const producedByTopic = new Map(topicNames.map((name) => [name, 0]))
   const result = groups.map(({ groupId: item, members }) => sample('group_members', members.length, { item }))
   for (const { groupId: item, topic, partition, lagRecords, consumedCount, producedCount } of samples) {
     if (partition >= 0) continue
-    if (topic !== '') produced.set(topic, producedCount ?? 0)
+    if (topic !== '') producedByTopic.set(topic, producedCount ?? 0)
     if (item === '') continue
     if (lagRecords !== null) result.push(sample('group_lag', lagRecords, { item }))
     if (consumedCount !== null && seconds > 0)
@@ -109,7 +109,8 @@ export function historySamples(
   }
   for (const [item, count] of states) result.push(sample('group_states', count, { item }))
   if (seconds > 0)
-    for (const [item, count] of produced) result.push(sample('topic_records_in', count / seconds, { item }))
+    for (const [item, count] of producedByTopic)
+      result.push(sample('topic_records_in', count / seconds, { item }))
   return result
 }
 

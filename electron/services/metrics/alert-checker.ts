@@ -27,7 +27,7 @@ export class AlertChecker {
 
   stateOf({ id, isEnabled }: AlertRule): RuleState {
     if (!isEnabled) return 'off'
-    if (this.#firing(id) !== undefined) return 'firing'
+    if (this.#findFiringAlert(id) !== undefined) return 'firing'
     const progress = this.#progress.get(id)
     if (!progress?.hasData) return 'noData'
     return progress.sinceMs.size > 0 ? 'pending' : 'ok'
@@ -63,7 +63,7 @@ export class AlertChecker {
       before !== undefined &&
       before.sinceMs.size > 0 &&
       beyond.length === 0 &&
-      this.#firing(id) !== undefined &&
+      this.#findFiringAlert(id) !== undefined &&
       !selected.some((sample) => before.sinceMs.has(seriesKey(sample)))
     const sinceMs = isCauseMissing
       ? before.sinceMs
@@ -73,16 +73,20 @@ export class AlertChecker {
     this.#progress.set(id, { sinceMs, hasData, lastDataMs })
     if (nowMs - lastDataMs > MAX_MISSING_MS) this.#end(id, lastDataMs)
     if (beyond.length === 0) return hasData ? this.#end(id, nowMs) : null
-    const worst = beyond.find((sample) => nowMs - (sinceMs.get(seriesKey(sample)) ?? nowMs) >= rule.forMs)
-    if (worst === undefined || this.#firing(id) !== undefined) return null
-    const subject = [worst.item, worst.node.replace(/^\d+$/, 'broker $&')].filter(Boolean).join(' on ')
+    const worstSample = beyond.find(
+      (sample) => nowMs - (sinceMs.get(seriesKey(sample)) ?? nowMs) >= rule.forMs,
+    )
+    if (worstSample === undefined || this.#findFiringAlert(id) !== undefined) return null
+    const subject = [worstSample.item, worstSample.node.replace(/^\d+$/, 'broker $&')]
+      .filter(Boolean)
+      .join(' on ')
     const alert = {
       ruleId: id,
       name,
       metric,
       severity,
       subject,
-      value: worst.value,
+      value: worstSample.value,
       startedAtMs: nowMs,
       endedAtMs: null,
     }
@@ -92,15 +96,15 @@ export class AlertChecker {
     return alert
   }
 
-  #firing(ruleId: string): Alert | undefined {
+  #findFiringAlert(ruleId: string): Alert | undefined {
     return this.history.find((alert) => alert.ruleId === ruleId && alert.endedAtMs === null)
   }
 
   #end(ruleId: string, endedAtMs: number): Alert | null {
-    const firing = this.#firing(ruleId)
-    if (firing === undefined) return null
-    const ended = { ...firing, endedAtMs }
-    this.history = this.history.map((alert) => (alert === firing ? ended : alert))
-    return ended
+    const firingAlert = this.#findFiringAlert(ruleId)
+    if (firingAlert === undefined) return null
+    const endedAlert = { ...firingAlert, endedAtMs }
+    this.history = this.history.map((alert) => (alert === firingAlert ? endedAlert : alert))
+    return endedAlert
   }
 }

@@ -93,9 +93,9 @@ export class ClusterSampler {
     }
     const events: UntimedEvent[] = []
     const [admin, endpoints] = await Promise.all([this.#readAdmin(events), this.#readEndpoints()])
-    const fresh = new Map([...admin, ['endpoints', endpoints]])
+    const newSamples = new Map([...admin, ['endpoints', endpoints]])
     if (this.#history !== null) {
-      fresh.set('history', historySamples(this.#history, [...(this.#metadata?.topics.keys() ?? [])]))
+      newSamples.set('history', historySamples(this.#history, [...(this.#metadata?.topics.keys() ?? [])]))
       const ids = this.#history.rebalancedGroupIds
       if (ids.length > 0)
         events.push({
@@ -110,7 +110,7 @@ export class ClusterSampler {
     return {
       timeMs,
       events,
-      samples: [...fresh].flatMap(([source, samples]) => this.#replace(source, samples, timeMs)),
+      samples: [...newSamples].flatMap(([source, samples]) => this.#replace(source, samples, timeMs)),
     }
   }
 
@@ -128,11 +128,11 @@ export class ClusterSampler {
   }
 
   async #readAdmin(events: UntimedEvent[]): Promise<ReadonlyMap<string, readonly Sample[]>> {
-    const fresh = new Map<string, readonly Sample[]>()
+    const newSamples = new Map<string, readonly Sample[]>()
     const partitionCount =
       this.#latest.get('metadata')?.samples.find(({ metric }) => metric === 'partitions')?.value ?? 0
     const stride = Math.min(SAMPLES_PER_SIZE, 1 + Math.floor(partitionCount / PARTITIONS_PER_SAMPLE))
-    if (this.#round % stride !== 0) return fresh
+    if (this.#round % stride !== 0) return newSamples
     const options = { signal: this.#sources.signal, timeoutMs: ADMIN_TIMEOUT_MS }
     try {
       const client = this.#sources.client()
@@ -140,7 +140,7 @@ export class ClusterSampler {
       if (this.#metadata !== null) events.push(...metadataEvents(this.#metadata, metadata))
       this.#metadata = metadata
       this.clusterProblem = null
-      fresh.set('metadata', metadataSamples(metadata))
+      newSamples.set('metadata', metadataSamples(metadata))
       const configEvents =
         this.#round % SAMPLES_PER_CONFIG_CHECK === 0
           ? this.#configs.check(metadata, (resources) => client.admin.describeConfigs(resources, options))
@@ -153,14 +153,14 @@ export class ClusterSampler {
             options,
           )
           .catch(() => [])
-        fresh.set('sizes', sizeSamples(logDirs))
+        newSamples.set('sizes', sizeSamples(logDirs))
       }
       events.push(...(await configEvents))
     } catch (error) {
       this.clusterProblem = describeError(error)
       for (const source of ['metadata', 'sizes', 'history']) this.#latest.delete(source)
     }
-    return fresh
+    return newSamples
   }
 
   async #readEndpoints(): Promise<Sample[]> {

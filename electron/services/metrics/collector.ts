@@ -46,7 +46,7 @@ export class Collector {
   /** The time of the last sample whose database write has finished. */
   readonly finishedAtMs = new Map<ConnectionId, number | null>()
   readonly #samplers = new Map<ConnectionId, ClusterSampler>()
-  readonly #running = new Map<ConnectionId, Promise<void>>()
+  readonly #pendingSamples = new Map<ConnectionId, Promise<void>>()
   readonly #abort = new AbortController()
   readonly #cancelTimers: readonly (() => void)[]
 
@@ -116,15 +116,16 @@ export class Collector {
 
   /** Takes a sample, or waits for the sample in progress. Never rejects. */
   sample(id: ConnectionId): Promise<void> {
-    const running = this.#running.get(id) ?? this.#sample(id).finally(() => this.#running.delete(id))
-    this.#running.set(id, running)
-    return running
+    const pendingSample =
+      this.#pendingSamples.get(id) ?? this.#sample(id).finally(() => this.#pendingSamples.delete(id))
+    this.#pendingSamples.set(id, pendingSample)
+    return pendingSample
   }
 
   async dispose(): Promise<void> {
     for (const cancel of this.#cancelTimers) cancel()
     this.#abort.abort()
-    await Promise.all(this.#running.values()) // one for each connection
+    await Promise.all(this.#pendingSamples.values()) // one for each connection
   }
 
   async #sample(id: ConnectionId): Promise<void> {

@@ -15,7 +15,7 @@ export class ConfigWatcher {
    * The last known configs, keyed by resource label. Null if access was denied: further requests would fill the audit
    * log of the cluster.
    */
-  readonly #known = new Map<string, Values | null>()
+  readonly #configsByLabel = new Map<string, Values | null>()
   #position = 0
 
   /** Returns at most one event. Never rejects. */
@@ -28,23 +28,26 @@ export class ConfigWatcher {
       ...[...topics.keys()].sort().map((name) => ({ type: 'topic' as const, name, isBrief: true })),
     ]
     const labels = new Set(all.map(labelOf))
-    for (const label of this.#known.keys()) if (!labels.has(label)) this.#known.delete(label)
+    for (const label of this.#configsByLabel.keys())
+      if (!labels.has(label)) this.#configsByLabel.delete(label)
     const start = this.#position < all.length ? this.#position : 0
     this.#position = start + RESOURCES_PER_CHECK
-    const resources = all.slice(start, this.#position).filter((one) => this.#known.get(labelOf(one)) !== null)
+    const resources = all
+      .slice(start, this.#position)
+      .filter((one) => this.#configsByLabel.get(labelOf(one)) !== null)
     const results = await describe(resources).catch(() => []) // a later check finds the change
     const changedLabels = new Set<string>()
     const changedNames = new Set<string>()
     for (const result of results) {
       const label = labelOf(result)
-      if (result.error?.errorName.endsWith('AUTHORIZATION_FAILED')) this.#known.set(label, null)
+      if (result.error?.errorName.endsWith('AUTHORIZATION_FAILED')) this.#configsByLabel.set(label, null)
       if (result.error !== null) continue
       const dynamic = result.configs.filter(({ sourceId }) =>
         DYNAMIC_SOURCE_IDS[result.type]?.includes(sourceId),
       )
       const after = new Map(dynamic.map(({ name, value }) => [name, value]))
-      const before = this.#known.get(label) ?? after
-      this.#known.set(label, after)
+      const before = this.#configsByLabel.get(label) ?? after
+      this.#configsByLabel.set(label, after)
       for (const name of [...before.keys(), ...after.keys()]) {
         if (before.get(name) === after.get(name)) continue
         changedLabels.add(label)

@@ -26,8 +26,8 @@ export async function requestText(
   if (username + password !== '')
     throw new AppError('invalid-input', 'Remove the user and the password from the address.')
   const failure = (problem: string) => new AppError('broker-error', `${host} ${problem}.`)
-  const ended = new AbortController()
-  const abort = () => ended.abort()
+  const abortController = new AbortController()
+  const abort = () => abortController.abort()
   const timer = setTimeout(abort, signal.aborted ? 0 : TIMEOUT_MS)
   signal.addEventListener('abort', abort)
   try {
@@ -35,7 +35,7 @@ export async function requestText(
       ...(json === undefined ? {} : { method: 'POST', body: JSON.stringify(json) }),
       headers: { 'content-type': 'application/json', ...(authorization ? { authorization } : {}) },
       redirect: 'manual',
-      signal: ended.signal,
+      signal: abortController.signal,
     })
     if (!response.ok) {
       await response.body?.cancel()
@@ -52,7 +52,7 @@ export async function requestText(
     }
   } catch (error) {
     if (error instanceof AppError) throw error
-    if (ended.signal.aborted) throw failure('did not respond in time')
+    if (abortController.signal.aborted) throw failure('did not respond in time')
     const reason = describeError(error instanceof Error ? (error.cause ?? error) : error)
     throw failure(`cannot be reached: ${reason.includes('ECONNREFUSED') ? 'the port is closed' : reason}`)
   } finally {

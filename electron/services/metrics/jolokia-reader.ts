@@ -44,18 +44,18 @@ export function jolokiaReader(endpoint: Endpoint, signal: AbortSignal): Endpoint
   const read = { type: 'read', config: { ignoreErrors: true } }
   return {
     read: async (sources) => {
-      const wanted = new Map<string, string[]>()
+      const attributesByMBean = new Map<string, string[]>()
       for (const { mbean, attribute } of sources.values())
-        wanted.set(mbean, [...(wanted.get(mbean) ?? []), attribute])
+        attributesByMBean.set(mbean, [...(attributesByMBean.get(mbean) ?? []), attribute])
       // A dot can be part of an attribute name or select a field of composite data, so read the whole MBean.
       const values = await send(
-        [...wanted].map(([mbean, attribute]) => ({
+        [...attributesByMBean].map(([mbean, attribute]) => ({
           ...read,
           mbean,
           ...(isPattern(mbean) && !attribute.join().includes('.') ? { attribute } : {}),
         })),
       )
-      const byMBean = new Map([...wanted.keys()].map((mbean, index) => [mbean, values[index]]))
+      const byMBean = new Map([...attributesByMBean.keys()].map((mbean, index) => [mbean, values[index]]))
       return [...sources].flatMap(([metric, source]) =>
         readingsOf(source, byMBean.get(source.mbean) ?? {}).map((reading) => ({
           metric,

@@ -89,21 +89,21 @@ export class MetricStore {
     },
   ): Promise<void> {
     return this.#write(async () => {
-      const known = await this.#knownSeries()
+      const seriesByKey = await this.#knownSeries()
       const keyOf = (sample: Omit<Sample, 'value'>) => `${connection}\n${seriesKey(sample)}`
-      const added = batch.samples
-        .filter((sample) => !known.has(keyOf(sample)))
-        .slice(0, Math.max(0, this.#limits.series - known.size))
+      const newSeries = batch.samples
+        .filter((sample) => !seriesByKey.has(keyOf(sample)))
+        .slice(0, Math.max(0, this.#limits.series - seriesByKey.size))
         .map(({ metric, node, item }) => ({ id: this.#nextId++, connection, metric, node, item }))
-      if (added.length > 0)
+      if (newSeries.length > 0)
         await this.#database.append(
           'metric_series',
-          added.map((series) => Object.values(series)),
+          newSeries.map((series) => Object.values(series)),
         )
-      for (const series of added) known.set(keyOf(series), series)
+      for (const series of newSeries) seriesByKey.set(keyOf(series), series)
       const time = Math.floor(batch.timeMs / 1_000)
       const rows = batch.samples.flatMap((sample) => {
-        const id = known.get(keyOf(sample))?.id
+        const id = seriesByKey.get(keyOf(sample))?.id
         // Values with few decimals compress well.
         return id === undefined
           ? []
@@ -136,12 +136,12 @@ export class MetricStore {
     const ids = (await this.series(connection, query)).map(({ id }) => id)
     if (ids.length === 0) return { lines: [], lineCount: 0 }
     const { combine, unit } = definitionOf(query.metric)
-    const worst = combine === 'min' ? 'min(low)' : 'max(high)'
+    const worstValueSql = combine === 'min' ? 'min(low)' : 'max(high)'
     const points = await this.#points({ fromS, toS: fromS + count * stepS, needsDetails: stepS < SUMMARY_S })
     const rows = await this.#database.scan(
       `WITH buckets AS (
          SELECT series, (time::BIGINT - ${fromS}) // ${stepS} AS index, min(time::BIGINT - seconds) AS since,
-           ${unit.endsWith('/s') ? 'round(weighted_avg(value, greatest(seconds, 1)), 3)' : worst} AS value
+           ${unit.endsWith('/s') ? 'round(weighted_avg(value, greatest(seconds, 1)), 3)' : worstValueSql} AS value
          FROM ${points} WHERE series IN (${ids.join()}) GROUP BY ALL
        ), points AS MATERIALIZED (
          SELECT ${query.by === 'none' ? "''" : query.by} AS name, index, min(since) AS since, ${combine}(value) AS value
@@ -293,7 +293,7 @@ export class MetricStore {
 
   #knownSeries(): Promise<Map<string, StoredSeries>> {
     this.#series ??= this.#database.run('SELECT * FROM metric_series').then((rows) => {
-      const known = new Map<string, StoredSeries>()
+      const seriesByKey = new Map<string, StoredSeries>()
       for (const { id, connection, metric, node, item } of rows) {
         const series = {
           id: Number(id),
@@ -302,10 +302,10 @@ export class MetricStore {
           node: String(node),
           item: String(item),
         }
-        known.set(`${series.connection}\n${seriesKey(series)}`, series)
+        seriesByKey.set(`${series.connection}\n${seriesKey(series)}`, series)
         this.#nextId = Math.max(this.#nextId, series.id + 1)
       }
-      return known
+      return seriesByKey
     })
     return this.#series
   }

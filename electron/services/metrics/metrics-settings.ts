@@ -96,7 +96,7 @@ export class MetricsSettings {
   /** Removes the settings and secrets of deleted connections. */
   keepOnly(ids: readonly string[]): void {
     const entries = Object.entries(this.#store.value)
-    const kept = entries.filter(([id]) => ids.includes(id))
-    if (kept.length < entries.length) this.#store.save(Object.fromEntries(kept))
+    const remainingEntries = entries.filter(([id]) => ids.includes(id))
+    if (remainingEntries.length < entries.length) this.#store.save(Object.fromEntries(remainingEntries))
   }
 }

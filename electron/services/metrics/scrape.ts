@@ -44,11 +44,11 @@ export function scrapeOf(samples: readonly Sample[], atMs: number): Scrape {
 /** A counter has no sample in the first scrape, or after a reset. */
 export function samplesOf(previous: Scrape | undefined, current: Scrape): Sample[] {
   const seconds = (current.atMs - (previous?.atMs ?? current.atMs)) / 1_000
-  const known = new Set(
+  const previousKeys = new Set(
     [...(previous?.readings.values() ?? [])].map(({ metric, node }) => seriesKey({ metric, node, item: '' })),
   )
   const rateOf = (series: Omit<Sample, 'value'>) => {
-    if (seconds <= 0 || !known.has(seriesKey({ ...series, item: '' }))) return null
+    if (seconds <= 0 || !previousKeys.has(seriesKey({ ...series, item: '' }))) return null
     const key = seriesKey(series)
     // Kafka creates the MBean for a topic or error code only when it first counts something.
     const increase = (current.readings.get(key)?.value ?? 0) - (previous?.readings.get(key)?.value ?? 0)

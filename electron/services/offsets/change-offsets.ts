@@ -226,10 +226,10 @@ async function write(client: KafkaClient, change: GroupChange): Promise<readonly
   if (positions.isShareGroup) return writeShareGroup(client, change)
   const options = { timeoutMs: COORDINATOR_TIMEOUT_MS }
   const set = changes.flatMap(({ offset, ...rest }) => (offset === null ? [] : [{ ...rest, offset }]))
-  const deleted = changes.filter(({ offset }) => offset === null)
+  const deletions = changes.filter(({ offset }) => offset === null)
   return [
     ...(set.length === 0 ? [] : await admin.alterGroupOffsets(groupId, set, options)),
-    ...(deleted.length === 0 ? [] : await admin.deleteGroupOffsets(groupId, deleted, options)),
+    ...(deletions.length === 0 ? [] : await admin.deleteGroupOffsets(groupId, deletions, options)),
   ]
 }
 
@@ -242,19 +242,19 @@ async function writeShareGroup(
   const set = changes.flatMap(({ topic, partition, offset }) =>
     offset === null ? [] : [{ topic, partition, offset: clampInt64(offset) }],
   )
-  const deleted = changes.filter(({ offset }) => offset === null)
-  const deletedKeys = new Set(deleted.map(partitionKey))
+  const deletions = changes.filter(({ offset }) => offset === null)
+  const deletedKeys = new Set(deletions.map(partitionKey))
   const keptTopics = new Set(
     positions.positions
       .filter((position) => position.committedOffset !== null && !deletedKeys.has(partitionKey(position)))
       .map(({ topic }) => topic),
   )
-  const topics = [...new Set(deleted.map(({ topic }) => topic))].filter((topic) => !keptTopics.has(topic))
+  const topics = [...new Set(deletions.map(({ topic }) => topic))].filter((topic) => !keptTopics.has(topic))
   const outcomes = topics.length === 0 ? [] : await admin.deleteShareGroupOffsets(groupId, topics, options)
   const errorByTopic = new Map(outcomes.map(({ name, error }) => [name, error]))
   return [
     ...(set.length === 0 ? [] : await admin.alterShareGroupOffsets(groupId, set, options)),
-    ...deleted.map(({ topic, partition }) => ({
+    ...deletions.map(({ topic, partition }) => ({
       topic,
       partition,
       error: keptTopics.has(topic)

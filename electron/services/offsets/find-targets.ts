@@ -103,12 +103,12 @@ async function targetsAtTime(
     positions.filter(({ error }) => error === null),
     Math.max(0, timestampMs),
   )
-  const filled = new Set(
+  const nonEmptyKeys = new Set(
     positions.filter(({ startOffset, endOffset }) => startOffset !== endOffset).map(partitionKey),
   )
   const withoutMatch = rows.filter((row) => row.error === null && row.offset < 0)
   const firsts = await offsetsAt(
-    withoutMatch.filter((row) => filled.has(partitionKey(row))),
+    withoutMatch.filter((row) => nonEmptyKeys.has(partitionKey(row))),
     0,
   )
   // Kafka's tool moves to the log end if no record has a timestamp. This would skip all records.

@@ -29,7 +29,7 @@ export class GroupChanges {
   readonly #clock: Clock
   readonly #snapshots: Snapshots
   /** Groups with an offset change in progress. */
-  readonly #changing = new Set<string>()
+  readonly #busyGroups = new Set<string>()
 
   constructor(
     access: ClusterAccess,
@@ -49,13 +49,13 @@ export class GroupChanges {
     prepare: () => Promise<Omit<PermittedChange, 'connectionId' | 'groupId'>>,
   ): Promise<OffsetsResult> {
     const key = `${connectionId}/${groupId}`
-    if (this.#changing.has(key))
+    if (this.#busyGroups.has(key))
       throw new AppError('broker-error', `Another change of the offsets of ${groupId} is running. Try again.`)
-    this.#changing.add(key)
+    this.#busyGroups.add(key)
     try {
       return await this.#apply({ connectionId, groupId, ...(await prepare()) })
     } finally {
-      this.#changing.delete(key)
+      this.#busyGroups.delete(key)
     }
   }
 

@@ -30,8 +30,8 @@ export async function readLanes(
   const firsts = new Map((await lookup(0)).map((row) => [partitionKey(row), timeOf(row)]))
   const end = toMs ?? clock.nowMs()
   // The cast is safe, because the filter removes null.
-  const known = [...firsts.values()].filter((time) => time !== null && time < end) as number[]
-  const start = fromMs ?? (known.length === 0 ? end - 1 : Math.min(...known))
+  const firstTimestamps = [...firsts.values()].filter((time) => time !== null && time < end) as number[]
+  const start = fromMs ?? (firstTimestamps.length === 0 ? end - 1 : Math.min(...firstTimestamps))
   const times = Array.from({ length: bucketCount + 1 }, (_, index) =>
     Math.round(start + ((end - start) * index) / bucketCount),
   )

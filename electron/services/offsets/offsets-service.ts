@@ -43,7 +43,7 @@ interface Plan extends ResetCommand {
 
 export function createOffsetsService(access: ClusterAccess, parts: OffsetsParts): Service {
   const { clock, scan, snapshots } = parts
-  const waiting = new WaitingResets(parts)
+  const waitingResets = new WaitingResets(parts)
   const groupChanges = new GroupChanges(access, parts)
 
   const createPlan = async (input: PlanInput, signal: AbortSignal): Promise<Plan> => {
@@ -53,7 +53,7 @@ export function createOffsetsService(access: ClusterAccess, parts: OffsetsParts)
     const others = [...(selected ?? []), ...moved, ...fromFile]
     const positions = await readPositions(client, { groupId, topics, others }, signal)
     const selectedKeys = selected === null ? null : new Set(selected.map(partitionKey))
-    const chosen = positions.positions.filter(
+    const selectedPositions = positions.positions.filter(
       (position) => selectedKeys === null || selectedKeys.has(partitionKey(position)),
     )
     const source = {
@@ -65,8 +65,8 @@ export function createOffsetsService(access: ClusterAccess, parts: OffsetsParts)
       snapshotOffsets: (id: string) => snapshots.offsetsOf({ connectionId, groupId }, id),
     }
     const movedKeys = new Map(moved.map((row) => [partitionKey(row), int64FromJson(row.offset)]))
-    const targets = new Map(await findTargets(source, strategy, chosen))
-    for (const position of chosen) {
+    const targets = new Map(await findTargets(source, strategy, selectedPositions))
+    for (const position of selectedPositions) {
       const offset = movedKeys.get(partitionKey(position))
       if (offset !== undefined) targets.set(partitionKey(position), { type: 'offset', offset })
     }
@@ -143,7 +143,7 @@ export function createOffsetsService(access: ClusterAccess, parts: OffsetsParts)
       const { connectionId, groupId, reason } = input
       const client = access.client(connectionId)
       const plan = input.selected === null ? { ...input, topics: await topicsOf(input, signal) } : input
-      waiting.start({
+      waitingResets.start({
         connectionId,
         groupId,
         countMembers: (signal) => countMembers(client, groupId, signal),
@@ -158,9 +158,9 @@ export function createOffsetsService(access: ClusterAccess, parts: OffsetsParts)
       })
       return {}
     },
-    waiting: (input, { signal }) => waiting.watch(input, signal),
+    waiting: (input, { signal }) => waitingResets.watch(input, signal),
     stopWaiting: async (input) => {
-      waiting.stop(input)
+      waitingResets.stop(input)
       return {}
     },
     snapshots: (input) => snapshots.list(input),

@@ -81,7 +81,7 @@ function encodeText(codec: SchemaCodec, text: string): Buffer {
   const result = tryEncode(codec, text)
   if (Buffer.isBuffer(result)) return result
   const { message, start, end } = result
-  const place = placeOf(text, { start, end })
+  const place = fieldPathAt(text, { start, end })
   throw new AppError(
     'invalid-input',
     `The text does not match the schema${place === '' ? '' : ` at ${place}`}. ${message}`,
@@ -90,7 +90,7 @@ function encodeText(codec: SchemaCodec, text: string): Buffer {
 }
 
 /** Returns text such as `items[2].price`. Returns an empty string if the text is not JSON. */
-function placeOf(text: string, range: { readonly start: number; readonly end: number }): string {
+function fieldPathAt(text: string, range: { readonly start: number; readonly end: number }): string {
   try {
     return pathTo(parseJsonNode(text), range).replace(/^\./, '')
   } catch (error) {

@@ -53,14 +53,14 @@ export class ProduceRun {
   #error: string | null = null
   #samples: readonly RunSample[] = []
   #sampleIntervalMs = SAMPLE_INTERVAL_MS
-  #sampled: { readonly atMs: number; readonly storedCount: number; readonly latency: LatencyHistogram }
+  #lastSample: { readonly atMs: number; readonly storedCount: number; readonly latency: LatencyHistogram }
 
   constructor(options: ProduceRunOptions) {
     this.#options = options
     this.#input = options.input
     this.#startedAtMs = options.clock.nowMs()
     this.#partitionCounts = Array.from({ length: options.partitionCount }, () => 0)
-    this.#sampled = { atMs: options.clock.monotonicMs(), storedCount: 0, latency: new LatencyHistogram() }
+    this.#lastSample = { atMs: options.clock.monotonicMs(), storedCount: 0, latency: new LatencyHistogram() }
   }
 
   status(jobId: string): RunStatus {
@@ -112,17 +112,17 @@ export class ProduceRun {
   async run(signal: AbortSignal, onProgress: () => void): Promise<void> {
     const { clock, producer } = this.#options
     let lastMs = clock.monotonicMs()
-    let due = 1 // the first record is sent immediately
+    let dueCount = 1 // the first record is sent immediately
     while (!signal.aborted && this.#sentCount < this.#input.total && this.#failuresInRow < MAX_FAILURES) {
       const nowMs = clock.monotonicMs()
       const perTick = this.#input.ratePerSecond * Math.min(1, (nowMs - lastMs) / 1_000)
-      due = this.#state === 'paused' ? 0 : due + perTick
+      dueCount = this.#state === 'paused' ? 0 : dueCount + perTick
       lastMs = nowMs
-      while (due >= 1 && this.#sentCount < this.#input.total && this.#inFlight < MAX_IN_FLIGHT) {
+      while (dueCount >= 1 && this.#sentCount < this.#input.total && this.#inFlight < MAX_IN_FLIGHT) {
         this.#send()
-        due -= 1
+        dueCount -= 1
       }
-      if (this.#inFlight >= MAX_IN_FLIGHT) due = 0
+      if (this.#inFlight >= MAX_IN_FLIGHT) dueCount = 0
       this.#sample()
       onProgress()
       await delay(clock, TICK_MS, signal).catch(() => {}) // the loop ends when the signal is aborted
@@ -146,7 +146,7 @@ export class ProduceRun {
       ({ partition }) => {
         const latencyMs = clock.monotonicMs() - sentMs
         this.#latency.add(latencyMs)
-        this.#sampled.latency.add(latencyMs)
+        this.#lastSample.latency.add(latencyMs)
         this.#storedCount += 1
         this.#failuresInRow = 0
         this.#storedBytes += (record.key?.length ?? 0) + (record.value?.length ?? 0)
@@ -166,7 +166,7 @@ export class ProduceRun {
 
   #sample(isLast = false): void {
     const nowMs = this.#options.clock.monotonicMs()
-    const { atMs, storedCount, latency } = this.#sampled
+    const { atMs, storedCount, latency } = this.#lastSample
     const elapsedMs = nowMs - atMs
     if (elapsedMs < this.#sampleIntervalMs && !(isLast && elapsedMs > 0)) return
     const sample: RunSample = {
@@ -176,7 +176,7 @@ export class ProduceRun {
       latencyP99Ms: latency.percentile(0.99),
     }
     this.#samples = [...this.#samples, sample]
-    this.#sampled = { atMs: nowMs, storedCount: this.#storedCount, latency: new LatencyHistogram() }
+    this.#lastSample = { atMs: nowMs, storedCount: this.#storedCount, latency: new LatencyHistogram() }
     if (this.#samples.length < MAX_SAMPLES) return
     this.#samples = mergePairs(this.#samples)
     this.#sampleIntervalMs *= 2

@@ -143,8 +143,8 @@ export class Runs {
     )
 
   #removeOldRuns(): void {
-    const ended = [...this.#runs].filter(([, { run }]) => !run.isActive)
-    for (const [name] of ended.slice(0, Math.max(0, this.#runs.size - MAX_RUNS))) this.#runs.delete(name)
+    const endedRuns = [...this.#runs].filter(([, { run }]) => !run.isActive)
+    for (const [name] of endedRuns.slice(0, Math.max(0, this.#runs.size - MAX_RUNS))) this.#runs.delete(name)
   }
 
   #emit(): void {

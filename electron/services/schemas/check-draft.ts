@@ -8,7 +8,7 @@ import {
   type LevelCheck,
   MAX_LEVEL_PROBLEMS,
 } from '#contract/schemas'
-import { locateProblem, type PlacedText, placeParts } from './locate-problem.ts'
+import { locateProblem, type ParsedJsonText, tryParseJsonText } from './locate-problem.ts'
 import type { ResolvedSchema } from './parse-schema.ts'
 import { suggestAvroFix } from './suggest-fix.ts'
 
@@ -22,7 +22,7 @@ export function checkLevels(
   draft: ResolvedSchema,
   versions: readonly CheckedVersion[],
 ): readonly LevelCheck[] {
-  const compare = rememberResults(compareSchemas)
+  const compare = memoizeComparisons(compareSchemas)
   const describe = createProblemDescriber(draft, versions)
   return CompatibilityLevel.options.map((level) => {
     const problems = checkCompatibility(compare, draft, { level, versions })
@@ -44,12 +44,12 @@ function compareSchemas(previous: ResolvedSchema, next: ResolvedSchema): readonl
 }
 
 /** Caches comparisons, because several levels compare the same pair of schemas. */
-function rememberResults(compare: typeof compareSchemas): typeof compareSchemas {
+function memoizeComparisons(compare: typeof compareSchemas): typeof compareSchemas {
   const results = new Map<ResolvedSchema, Map<ResolvedSchema, readonly Incompatibility[]>>()
   return (previous, next) => {
-    const ofPrevious = results.get(previous) ?? new Map<ResolvedSchema, readonly Incompatibility[]>()
-    const problems = ofPrevious.get(next) ?? compare(previous, next)
-    results.set(previous, ofPrevious.set(next, problems))
+    const resultsByNext = results.get(previous) ?? new Map<ResolvedSchema, readonly Incompatibility[]>()
+    const problems = resultsByNext.get(next) ?? compare(previous, next)
+    results.set(previous, resultsByNext.set(next, problems))
     return problems
   }
 }
@@ -59,19 +59,19 @@ function createProblemDescriber(
   draft: ResolvedSchema,
   versions: readonly CheckedVersion[],
 ): (problem: VersionProblem) => CompatibilityProblem {
-  const described = new Map<string, CompatibilityProblem>()
-  const parts = new Map<ResolvedSchema, PlacedText | null>()
+  const problemsByKey = new Map<string, CompatibilityProblem>()
+  const parts = new Map<ResolvedSchema, ParsedJsonText | null>()
   const partsOf = (schema: ResolvedSchema | undefined) => {
     if (schema === undefined || schema.type === 'PROTOBUF') return null
-    const placed = parts.get(schema) ?? placeParts(schema.text)
-    parts.set(schema, placed)
-    return placed
+    const parsedText = parts.get(schema) ?? tryParseJsonText(schema.text)
+    parts.set(schema, parsedText)
+    return parsedText
   }
   return (problem) => {
     const { version, direction, type, path, message } = problem
     const key = JSON.stringify([version, direction, type, path, message])
-    const known = described.get(key)
-    if (known !== undefined) return known
+    const cachedProblem = problemsByKey.get(key)
+    if (cachedProblem !== undefined) return cachedProblem
     const registered = versions.find((one) => one.version === version)
     const [draftParts, registeredParts] = [partsOf(draft), partsOf(registered)]
     const isAvro = draft.type === 'AVRO' && registered?.type === 'AVRO'
@@ -97,7 +97,7 @@ function createProblemDescriber(
             })
           : null,
     }
-    described.set(key, result)
+    problemsByKey.set(key, result)
     return result
   }
 }

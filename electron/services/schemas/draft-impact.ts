@@ -96,10 +96,10 @@ export class ImpactCounter {
     const changes = compareFields(listFields(schema), this.#draftFields)
     const pathsWith = (wanted: string) =>
       withoutInner(changes.filter(({ change }) => change === wanted).map(({ path }) => path))
-    const added = new Set(pathsWith('added'))
+    const addedPaths = new Set(pathsWith('added'))
     const fields = {
       lost: pathsWith('removed'),
-      added: this.#draftFields.filter(({ path }) => added.has(path)),
+      added: this.#draftFields.filter(({ path }) => addedPaths.has(path)),
     }
     if (draft.type === 'JSON') return compareJson(openSchemaCodec(draft), fields)
     const draftCodec = openSchemaCodec(schema, { reader: draft })
@@ -132,12 +132,12 @@ export class ImpactCounter {
 
   #count({ path, effect, example }: Omit<FieldEffect, 'records'>): void {
     const key = `${effect} ${path}`
-    const known = this.#fields.get(key)
+    const existingField = this.#fields.get(key)
     this.#fields.set(key, {
       path,
       effect,
-      records: (known?.records ?? 0) + 1,
-      example: known?.example ?? example?.slice(0, MAX_EXAMPLE_CHARACTERS) ?? null,
+      records: (existingField?.records ?? 0) + 1,
+      example: existingField?.example ?? example?.slice(0, MAX_EXAMPLE_CHARACTERS) ?? null,
     })
   }
 }

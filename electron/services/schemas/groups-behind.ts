@@ -64,15 +64,15 @@ async function readLags(
   groups: readonly GroupWithOffsets[],
   { client, topics, signal }: GroupsBehindOptions,
 ): Promise<readonly GroupLag[]> {
-  const ofTopics = groups.flatMap(({ group, offsets }) =>
+  const groupTopics = groups.flatMap(({ group, offsets }) =>
     topics.map((topic) => ({ group, topic, offsets: offsets.filter((one) => one.topic === topic) })),
   )
   const ends = await readEndOffsets(
     client,
-    ofTopics.flatMap(({ offsets }) => offsets),
+    groupTopics.flatMap(({ offsets }) => offsets),
     signal,
   )
-  return ofTopics.flatMap(({ group, topic, offsets }) => {
+  return groupTopics.flatMap(({ group, topic, offsets }) => {
     const ranges = offsets.flatMap((offset): readonly UnreadRange[] => {
       const to = ends.get(partitionKey(offset))
       const lag = lagAt(group, offset, to ?? null)

@@ -11,16 +11,16 @@ import {
   positionAt,
   stringAt,
 } from './json-text.ts'
-import { findProtobufPlace } from './protobuf-places.ts'
+import { findDeclarationOffset } from './protobuf-declarations.ts'
 
 /** JSON text and its syntax tree. */
-export interface PlacedText {
+export interface ParsedJsonText {
   readonly text: string
   readonly root: JsonNode
 }
 
 /** Returns null when the text is not JSON, for example a Protobuf schema. */
-export function placeParts(text: string): PlacedText | null {
+export function tryParseJsonText(text: string): ParsedJsonText | null {
   try {
     return { text, root: parseJsonText(text) }
   } catch (error) {
@@ -30,7 +30,7 @@ export function placeParts(text: string): PlacedText | null {
 }
 
 /** Returns the node at a JSON pointer, or null. Stops at a reference to a named type, which is defined elsewhere. */
-export function partAt({ text, root }: PlacedText, steps: readonly string[]): JsonNode | null {
+export function nodeAt({ text, root }: ParsedJsonText, steps: readonly string[]): JsonNode | null {
   let node = root
   for (const step of steps) {
     if (stringAt(text, node) !== null) return node
@@ -45,7 +45,11 @@ export function partAt({ text, root }: PlacedText, steps: readonly string[]): Js
  * Translates a path from one Avro schema to another. Matches fields by name, because their indexes can differ. Returns
  * null if the other schema lacks the field.
  */
-export function translateAvroPath(path: string, from: PlacedText, to: PlacedText): readonly string[] | null {
+export function translateAvroPath(
+  path: string,
+  from: ParsedJsonText,
+  to: ParsedJsonText,
+): readonly string[] | null {
   const translated: string[] = []
   const steps = pointerSteps(path)
   for (const [index, step] of steps.entries()) {
@@ -54,9 +58,9 @@ export function translateAvroPath(path: string, from: PlacedText, to: PlacedText
       translated.push(step)
       continue
     }
-    const field = partAt(from, steps.slice(0, index + 1))
+    const field = nodeAt(from, steps.slice(0, index + 1))
     const name = stringAt(from.text, field?.children?.get('name'))
-    const fields = partAt(to, translated)
+    const fields = nodeAt(to, translated)
     if (name === null || fields === null || fields.children === null) break // the type is defined elsewhere
     const found = [...fields.children].find(
       ([, other]) => stringAt(to.text, other.children?.get('name')) === name,
@@ -78,22 +82,22 @@ export interface ProblemTexts {
   readonly schemaType: SchemaType
   readonly draft: string
   /** Null for Protobuf. */
-  readonly draftParts: PlacedText | null
-  readonly registeredParts: PlacedText | null
+  readonly draftParts: ParsedJsonText | null
+  readonly registeredParts: ParsedJsonText | null
 }
 
 /** Returns the position of a problem in the draft, or null if the draft lacks the element. */
 export function locateProblem(problem: VersionProblem, texts: ProblemTexts): TextPosition | null {
   const { schemaType, draft, draftParts, registeredParts } = texts
   if (schemaType === 'PROTOBUF') {
-    const offset = findProtobufPlace(draft, problem.path)
+    const offset = findDeclarationOffset(draft, problem.path)
     return offset === null ? null : positionAt(draft, offset)
   }
   if (draftParts === null || problem.path.includes('#')) return null // `#`: inside a referenced schema
   const isTranslated = schemaType === 'AVRO' && problem.direction === 'forward' && registeredParts !== null
   const path = `/${problemSteps(problem).map(escapeStep).join('/')}`
   const steps = isTranslated ? translateAvroPath(path, registeredParts, draftParts) : pointerSteps(path)
-  const node = steps === null ? null : partAt(draftParts, steps)
+  const node = steps === null ? null : nodeAt(draftParts, steps)
   if (node === null) return null
   return positionAt(draft, (node.children?.get('name') ?? node).start)
 }
@@ -118,7 +122,7 @@ export function describeInvalid(
   try {
     const root = parseJsonText(text)
     const pointer = error instanceof InvalidSchemaError ? /^(\/\S*?):?(?: |$)/.exec(message)?.[1] : undefined
-    const node = pointer === undefined ? null : partAt({ text, root }, pointerSteps(pointer))
+    const node = pointer === undefined ? null : nodeAt({ text, root }, pointerSteps(pointer))
     return { message, position: node === null ? null : positionAt(text, node.start) }
   } catch (syntaxError) {
     if (!(syntaxError instanceof JsonTextError)) throw syntaxError

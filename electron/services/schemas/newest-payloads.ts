@@ -50,8 +50,8 @@ export async function* readNewestPayloads(
     { topic, partitions, start: { type: 'earliest' }, end: { type: 'latest' }, isolation: 'readCommitted' },
     { signal },
   )
-  const filled = plan.ranges.filter(({ from, to }) => to > from)
-  const share = Math.max(1, Math.floor(recordCount / Math.max(1, filled.length)))
+  const nonEmptyRanges = plan.ranges.filter(({ from, to }) => to > from)
+  const share = Math.max(1, Math.floor(recordCount / Math.max(1, nonEmptyRanges.length)))
   const changes = new ChangeNotifier()
   const reader = new RecordReader(client, {
     runtime,
@@ -62,23 +62,23 @@ export async function* readNewestPayloads(
     outOfRange: 'continue',
     onChange: () => changes.notify(),
     onFailure: (partition, { isPermanent }) => {
-      if (isPermanent) open.delete(partition)
+      if (isPermanent) openReaders.delete(partition)
       changes.notify()
     },
   })
-  const open = new Set(
-    filled
+  const openReaders = new Set(
+    nonEmptyRanges
       .slice(0, recordCount)
       .map(({ partition, from, to }) =>
         reader.open({ topic, partition }, { offset: Math.max(from, to - share), endOffset: to }),
       ),
   )
   try {
-    while (open.size > 0) {
+    while (openReaders.size > 0) {
       reader.advance()
-      const part = readPart(open, options.part)
+      const part = readPart(openReaders, options.part)
       if (part.length > 0) yield part
-      else if (open.size > 0) await changes.wait(runtime.clock, MAX_FAILING_MS, signal)
+      else if (openReaders.size > 0) await changes.wait(runtime.clock, MAX_FAILING_MS, signal)
       signal.throwIfAborted()
     }
   } finally {

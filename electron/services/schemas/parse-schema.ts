@@ -23,8 +23,8 @@ type SchemaSource = Pick<SchemaText, 'type' | 'text'> & {
 
 /** @throws AppError not-found for a missing reference; invalid-input for an invalid schema; errors of the registry. */
 export async function parseSchema(reader: RegistryReader, schema: SchemaSource): Promise<ResolvedSchema> {
-  const known = resolvedSchemas.get(schema)
-  if (known !== undefined) return known
+  const cached = resolvedSchemas.get(schema)
+  if (cached !== undefined) return cached
   const references = await reader.client.references(schema.references)
   try {
     const { type, text } = schema

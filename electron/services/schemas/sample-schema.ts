@@ -115,7 +115,7 @@ class AvroWriter {
 
   typeOf(shape: Shape, name: string): unknown {
     const { items, fields } = shape
-    const scalars = withoutNarrowNumbers(shape.scalars).map((scalar) => AVRO_SCALARS[scalar])
+    const scalars = widenIntegers(shape.scalars).map((scalar) => AVRO_SCALARS[scalar])
     const types: unknown[] = [
       ...scalars,
       ...(items === null ? [] : [{ type: 'array', items: this.typeOf(items, name) }]),
@@ -127,13 +127,13 @@ class AvroWriter {
 
   #objectOf(fields: ReadonlyMap<string, SampledField>, name: string): object {
     if (isMap(fields)) return { type: 'map', values: this.typeOf(valuesOfMap(fields), name) }
-    const recordName = unique(name, this.#names)
+    const recordName = uniqueName(name, this.#names)
     const fieldNames = new Set<string>()
     return {
       type: 'record',
       name: recordName,
       fields: [...fields].map(([key, { shape, isOptional }]) => {
-        const fieldName = unique(fieldNameOf(key), fieldNames)
+        const fieldName = uniqueName(fieldNameOf(key), fieldNames)
         const type = this.typeOf(shape, typeName(key))
         if (!isOptional && !shape.scalars.has('null')) return { name: fieldName, type }
         const others = (Array.isArray(type) ? type : [type]).filter((one: unknown) => one !== 'null')
@@ -146,7 +146,7 @@ class AvroWriter {
 function jsonSchema(shape: Shape): object {
   const { items, fields } = shape
   const types = [
-    ...withoutNarrowNumbers(shape.scalars),
+    ...widenIntegers(shape.scalars),
     ...(items === null ? [] : ['array']),
     ...(fields === null ? [] : ['object']),
   ]
@@ -167,7 +167,7 @@ function jsonObject(fields: ReadonlyMap<string, SampledField>): object {
 }
 
 /** If a field contains both integers and doubles, only the double type is needed. */
-function withoutNarrowNumbers(scalars: ReadonlySet<Scalar>): readonly Scalar[] {
+function widenIntegers(scalars: ReadonlySet<Scalar>): readonly Scalar[] {
   return [...scalars].filter((scalar) => scalar !== 'integer' || !scalars.has('number'))
 }
 
@@ -188,18 +188,18 @@ function protoMessage(fields: ReadonlyMap<string, SampledField>, name: string, i
   const messages: string[] = []
   const typeOf = (shape: Shape, key: string): string => {
     const { items } = shape
-    const scalars = withoutNarrowNumbers(shape.scalars).filter((scalar) => scalar !== 'null')
+    const scalars = widenIntegers(shape.scalars).filter((scalar) => scalar !== 'null')
     const [scalar] = scalars
     if (scalars.length + (items === null ? 0 : 1) + (shape.fields === null ? 0 : 1) !== 1) return ANY_VALUE
     if (scalar !== undefined) return PROTO_SCALARS[scalar]
     if (shape.fields === null) return ANY_VALUE
-    const messageName = unique(typeName(key), names)
+    const messageName = uniqueName(typeName(key), names)
     messages.push(protoMessage(shape.fields, messageName, inner))
     return messageName
   }
   const fieldNames = new Set<string>()
   const lines = [...fields].map(([key, { shape }], index) => {
-    const fieldName = unique(fieldNameOf(key), fieldNames)
+    const fieldName = uniqueName(fieldNameOf(key), fieldNames)
     const { items } = shape
     const onlyList = items !== null && shape.fields === null && shape.scalars.size === 0
     const isMapField =
@@ -228,7 +228,7 @@ function fieldNameOf(key: string): string {
 }
 
 /** Adds a number to a name that is already in use. */
-function unique(name: string, used: Set<string>): string {
+function uniqueName(name: string, used: Set<string>): string {
   let result = name
   for (let number = 2; used.has(result); number += 1) result = `${name}${number}`
   used.add(result)

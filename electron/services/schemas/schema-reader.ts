@@ -106,13 +106,13 @@ async function checkDraft(
     const cause = error.cause instanceof Error ? error.cause : error
     return { type: 'invalid', ...describeInvalid(cause, source) }
   }
-  const same = versions.findLast(
+  const identicalVersion = versions.findLast(
     ({ type, parsed }) => type === draft.type && parsed.identity === draft.parsed.identity,
   )
   const latest = versions.at(-1)
   return {
     type: 'valid',
-    sameAsVersion: same?.version ?? null,
+    sameAsVersion: identicalVersion?.version ?? null,
     levels: [...checkLevels(draft, versions)],
     changes: [...compareFields(latest === undefined ? [] : listFields(latest), listFields(draft))],
   }

@@ -21,17 +21,20 @@ export async function searchSubjects(
   text: string,
   signal: AbortSignal,
 ): Promise<FoundSubject[]> {
-  const wanted = text.trim().toLowerCase()
-  const [byId, latest] = await Promise.all([findId(reader, wanted, signal), reader.latestVersions(signal)])
-  const found = new Map(byId.map((one) => [one.subject, one]))
+  const searchText = text.trim().toLowerCase()
+  const [byId, latest] = await Promise.all([
+    findId(reader, searchText, signal),
+    reader.latestVersions(signal),
+  ])
+  const matchesBySubject = new Map(byId.map((one) => [one.subject, one]))
   for (const schema of latest) {
-    if (found.size >= MAX_FOUND) break
+    if (matchesBySubject.size >= MAX_FOUND) break
     // Most schemas do not contain the text, so they are not parsed.
-    if (found.has(schema.subject) || !schema.text.toLowerCase().includes(wanted)) continue
-    const match = await findField(reader, schema, wanted)
-    if (match !== null) found.set(schema.subject, { subject: schema.subject, match })
+    if (matchesBySubject.has(schema.subject) || !schema.text.toLowerCase().includes(searchText)) continue
+    const match = await findField(reader, schema, searchText)
+    if (match !== null) matchesBySubject.set(schema.subject, { subject: schema.subject, match })
   }
-  return [...found.values()]
+  return [...matchesBySubject.values()]
 }
 
 async function findId(

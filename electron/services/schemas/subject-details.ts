@@ -91,8 +91,8 @@ async function levelOf(
   },
 ): Promise<{ readonly level: CompatibilityLevel; readonly isInherited: boolean }> {
   if (subject.startsWith(':.')) return reader.level(subject, signal)
-  const own = await reader.ownLevel(subject, signal)
-  return { level: own ?? defaultLevel, isInherited: own === null }
+  const subjectLevel = await reader.ownLevel(subject, signal)
+  return { level: subjectLevel ?? defaultLevel, isInherited: subjectLevel === null }
 }
 
 /** Returns the reason why a schema or its references cannot be read, or null. */

@@ -9,7 +9,7 @@ import { InvalidSchemaError, type ReferencedSchema } from '#broker/serde/schema-
 import type { CompatibilityProblem } from '#contract/schemas'
 import type { JsonNode } from './json-text.ts'
 import { positionAt, stringAt } from './json-text.ts'
-import { type PlacedText, partAt, problemSteps, translateAvroPath } from './locate-problem.ts'
+import { nodeAt, type ParsedJsonText, problemSteps, translateAvroPath } from './locate-problem.ts'
 
 /** Drafts above this size have no suggestions, because each suggestion is checked. */
 const MAX_CHARACTERS = 100_000
@@ -23,9 +23,9 @@ interface Replacement {
 }
 
 export interface AvroTexts {
-  readonly draft: PlacedText
+  readonly draft: ParsedJsonText
   readonly references: readonly ReferencedSchema[]
-  readonly registered: PlacedText
+  readonly registered: ParsedJsonText
   readonly registeredReferences: readonly ReferencedSchema[]
 }
 
@@ -44,19 +44,19 @@ function findReplacement(problem: VersionProblem, { draft, registered }: AvroTex
   const isBackward = problem.direction === 'backward'
   const [reader, writer] = isBackward ? [draft, registered] : [registered, draft]
   const steps = problemSteps(problem)
-  const part = partAt(reader, steps)
+  const part = nodeAt(reader, steps)
   if (part === null) return null
   if (problem.type === 'READER_FIELD_MISSING_DEFAULT_VALUE')
     return isBackward ? addDefault(draft, part) : restoreField({ draft, registered }, { steps, part })
   if (problem.type === 'MISSING_ENUM_SYMBOLS' && isBackward) {
     const before = translateAvroPath(`/${steps.join('/')}`, reader, writer)
-    return restoreSymbols(draft, part, before === null ? null : partAt(writer, before), registered)
+    return restoreSymbols(draft, part, before === null ? null : nodeAt(writer, before), registered)
   }
   return null
 }
 
 /** Adds a default to a field. For types without a simple default, the field also accepts null. */
-function addDefault(draft: PlacedText, field: JsonNode): Replacement | null {
+function addDefault(draft: ParsedJsonText, field: JsonNode): Replacement | null {
   const name = stringAt(draft.text, field.children?.get('name'))
   const type = field.children?.get('type')
   const last = [...(field.children?.values() ?? [])].at(-1)
@@ -117,23 +117,23 @@ function restoreField(
 ): Replacement | null {
   const name = stringAt(registered.text, part.children?.get('name'))
   const list = translateAvroPath(`/${steps.slice(0, -1).join('/')}`, registered, draft)
-  const fields = list === null ? null : partAt(draft, list)
+  const fields = list === null ? null : nodeAt(draft, list)
   if (name === null || fields === null || fields.children === null) return null
   const text = registered.text.slice(part.start, part.end)
   return { label: `Keep the field ${name}`, ...appendItem(fields, text) }
 }
 
 function restoreSymbols(
-  draft: PlacedText,
+  draft: ParsedJsonText,
   symbols: JsonNode,
   before: JsonNode | null,
-  registered: PlacedText,
+  registered: ParsedJsonText,
 ): Replacement | null {
   if (symbols.children === null || before === null || before.children === null) return null
-  const textsOf = ({ text }: PlacedText, node: JsonNode) =>
+  const textsOf = ({ text }: ParsedJsonText, node: JsonNode) =>
     [...(node.children?.values() ?? [])].map(({ start, end }) => text.slice(start, end))
-  const known = new Set(textsOf(draft, symbols))
-  const missing = textsOf(registered, before).filter((symbol) => !known.has(symbol))
+  const draftSymbols = new Set(textsOf(draft, symbols))
+  const missing = textsOf(registered, before).filter((symbol) => !draftSymbols.has(symbol))
   const names = missing.map((symbol) => symbol.slice(1, -1)).join(', ')
   return { label: `Keep ${names}`, ...appendItem(symbols, missing.join(', ')) }
 }

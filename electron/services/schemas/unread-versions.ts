@@ -27,11 +27,11 @@ export function planSamples(ranges: readonly UnreadRange[]): readonly Omit<Sampl
   const byPartition = new Map<string, UnreadRange>()
   for (const range of ranges) {
     const key = `${range.topic}/${range.partition}`
-    const known = byPartition.get(key) ?? range
+    const mergedRange = byPartition.get(key) ?? range
     byPartition.set(key, {
       ...range,
-      from: Math.min(known.from, range.from),
-      to: Math.max(known.to, range.to),
+      from: Math.min(mergedRange.from, range.from),
+      to: Math.max(mergedRange.to, range.to),
     })
   }
   const largest = [...byPartition.values()]
@@ -58,12 +58,12 @@ export function estimateVersions(
 ): { version: number; records: number }[] {
   const weights = new Map<number | null, number>()
   for (const { topic, partition, from, to } of ranges) {
-    const ofPartition = samples
+    const partitionSamples = samples
       .filter((sample) => sample.topic === topic && sample.partition === partition)
       .toSorted((a, b) => a.offset - b.offset)
-    for (const [index, { offset, version }] of ofPartition.entries()) {
+    for (const [index, { offset, version }] of partitionSamples.entries()) {
       const start = Math.max(from, index === 0 ? from : offset)
-      const end = Math.min(to, ofPartition[index + 1]?.offset ?? to)
+      const end = Math.min(to, partitionSamples[index + 1]?.offset ?? to)
       if (end > start) weights.set(version, (weights.get(version) ?? 0) + end - start)
     }
   }

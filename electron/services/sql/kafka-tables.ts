@@ -111,7 +111,7 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
     read: async (context) => {
       const { services, connectionId } = context
       const { brokers } = await services.brokers.summary({ connectionId }, context)
-      const ofTopics = await forEachName(context, await topicNames(context), async (name) =>
+      const topicRows = await forEachName(context, await topicNames(context), async (name) =>
         (await services.topics.configs({ connectionId, name }, context)).map((one) => [
           'topic',
           name,
@@ -120,7 +120,7 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
           one.source,
         ]),
       )
-      const ofBrokers = await forEachName(
+      const brokerRows = await forEachName(
         context,
         brokers.map(({ id }) => String(id)),
         async (id) =>
@@ -132,7 +132,7 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
             one.source,
           ]),
       )
-      return [...ofTopics, ...ofBrokers]
+      return [...topicRows, ...brokerRows]
     },
   },
   {

@@ -51,17 +51,17 @@ export async function loadTopic(load: TopicLoad): Promise<LoadedTable> {
   if (scope === 'snapshot' && snapshot !== null)
     return { ...snapshotTable(topic, snapshot), snapshotAtMs: snapshot.takenAtMs }
   const plan = await planScan(load, source.demand)
-  const isCut = scope === 'newest' && countOffsets(plan.ranges) > NEWEST_RECORDS
+  const isLimitedToNewest = scope === 'newest' && countOffsets(plan.ranges) > NEWEST_RECORDS
   const { base, recordCount } = chooseRead(source, plan, snapshot)
   const needsValues = source.demand.fields?.length !== 0
   const isWhole = recordCount >= countOffsets(plan.log) && plan.keys === null && needsValues
-  const canSave = load.limits.snapshotBytes > 0 && countOffsets(plan.log) > 0 && !isCut
+  const canSave = load.limits.snapshotBytes > 0 && countOffsets(plan.log) > 0 && !isLimitedToNewest
   if (canSave && (base !== null || isWhole)) return snapshotTable(topic, await refresh(load, plan.log, base))
 
   // The selected records may lack some fields, so also infer columns from the newest records.
   const sample = needsValues ? await sampleContent(load, plan.log) : emptyContent()
   const content = { ...emptyContent(), shape: sample.shape }
-  const ranges = isCut ? newestOffsets(plan.ranges, NEWEST_RECORDS) : plan.ranges
+  const ranges = isLimitedToNewest ? newestOffsets(plan.ranges, NEWEST_RECORDS) : plan.ranges
   const files = await readToFiles(load, {
     ...source.demand,
     ranges,
@@ -69,7 +69,7 @@ export async function loadTopic(load: TopicLoad): Promise<LoadedTable> {
     keys: plan.keys,
     hasText: sample.textCount > 0,
   })
-  const cut = isCut
+  const truncationNotes = isLimitedToNewest
     ? [
         `Only the newest ${NEWEST_RECORDS.toLocaleString('en')} of ${countOffsets(plan.ranges).toLocaleString('en')} records of ${topic} were used.`,
       ]
@@ -78,7 +78,7 @@ export async function loadTopic(load: TopicLoad): Promise<LoadedTable> {
     select: selectFiles(files),
     files,
     columnNames: columnsOf(content).map(({ name }) => name),
-    notes: [...cut, ...plan.notes, ...notesOf(topic, content)],
+    notes: [...truncationNotes, ...plan.notes, ...notesOf(topic, content)],
   }
 }
 

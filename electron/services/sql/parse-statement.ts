@@ -43,7 +43,7 @@ export interface ParsedStatement {
   readonly files: readonly SqlSpan[]
 }
 
-interface Serialized {
+interface SerializedStatement {
   readonly error_type?: string
   readonly error_message?: string
   readonly position?: string
@@ -157,9 +157,9 @@ async function areScalar(names: readonly string[], { session, signal }: Parser):
   if (names.length === 0) return true
   const query =
     "SELECT function_name FROM duckdb_functions() GROUP BY 1 HAVING bool_and(function_type = 'scalar')"
-  const known = scalarFunctions.get(session) ?? (await session.texts(query, signal)).flat()
-  scalarFunctions.set(session, known)
-  return names.every((name) => known.includes(name))
+  const scalarNames = scalarFunctions.get(session) ?? (await session.texts(query, signal)).flat()
+  scalarFunctions.set(session, scalarNames)
+  return names.every((name) => scalarNames.includes(name))
 }
 
 /**
@@ -180,11 +180,11 @@ function checkSources(root: SyntaxNode, statement: EditedText): void {
   }
 }
 
-async function serialize(text: string, { session, signal }: Parser): Promise<Serialized> {
+async function serialize(text: string, { session, signal }: Parser): Promise<SerializedStatement> {
   const rows = await session.texts(`SELECT json_serialize_sql(${quoteText(text)})`, signal)
   // DuckDB reports an unknown location as 2^64 - 1, which JavaScript would round.
   const json = (rows[0]?.[0] ?? '{}').replace(/"query_location":\d{20}/g, '"query_location":0')
-  return JSON.parse(json) as Serialized // safe: the DuckDB version is pinned, and tests cover each property
+  return JSON.parse(json) as SerializedStatement // safe: the DuckDB version is pinned, and tests cover each property
 }
 
 /**

@@ -80,13 +80,13 @@ async function skipNewerRecords(access: TopicAccess, plan: ScanPlan, untilMs: nu
   const newer = await offsetsFrom(access, { type: 'timestamp', timestampMs })
   const endOf = ({ partition, from, to }: OffsetRange) =>
     Math.min(to, Math.max(from, newer[partition]?.from ?? to))
-  const skipped = plan.ranges.map((range) => ({ ...range, from: endOf(range) }))
-  if (countOffsets(skipped) < MIN_RECORDS_FOR_SAMPLES) return plan
+  const skippedRanges = plan.ranges.map((range) => ({ ...range, from: endOf(range) }))
+  if (countOffsets(skippedRanges) < MIN_RECORDS_FOR_SAMPLES) return plan
   let isOrdered = true
   for (const place of [0, 0.5, 1]) {
     await readRanges({
       ...access,
-      ranges: skipped.map(({ partition, from, to }) => {
+      ranges: skippedRanges.map(({ partition, from, to }) => {
         const start = from + Math.floor(place * Math.max(0, to - from - TIME_SAMPLES))
         return { partition, from: start, to: Math.min(to, start + TIME_SAMPLES) }
       }),

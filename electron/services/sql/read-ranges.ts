@@ -51,16 +51,16 @@ export async function readRanges({
       )
     },
   })
-  const waiting = ranges.filter(({ from, to }) => to > from)
-  const open = new Set<ReturnType<RecordReader['open']>>()
+  const pendingRanges = ranges.filter(({ from, to }) => to > from)
+  const openReaders = new Set<ReturnType<RecordReader['open']>>()
   let count = 0
   try {
-    while (open.size + waiting.length > 0 && count < maxRecords) {
+    while (openReaders.size + pendingRanges.length > 0 && count < maxRecords) {
       signal.throwIfAborted()
-      for (const { partition, from, to } of waiting.splice(0, MAX_OPEN_PARTITIONS - open.size))
-        open.add(reader.open({ topic, partition }, { offset: from, endOffset: to }))
+      for (const { partition, from, to } of pendingRanges.splice(0, MAX_OPEN_PARTITIONS - openReaders.size))
+        openReaders.add(reader.open({ topic, partition }, { offset: from, endOffset: to }))
       reader.advance()
-      const next = [...open].find(({ isBuffered, isAtEnd }) => isBuffered || isAtEnd)
+      const next = [...openReaders].find(({ isBuffered, isAtEnd }) => isBuffered || isAtEnd)
       if (next === undefined) {
         await changes.wait(systemRuntime.clock, MAX_FAILING_MS, signal)
         continue
@@ -73,7 +73,7 @@ export async function readRanges({
         return count < maxRecords && count % SLICE_RECORDS !== 0
       })
       if (next.isAtEnd) {
-        open.delete(next)
+        openReaders.delete(next)
         reader.remove(next)
       }
       await (loading ?? setImmediate())
@@ -89,12 +89,12 @@ export function countOffsets(ranges: readonly OffsetRange[]): number {
 
 /** Returns the last `count` offsets, divided evenly among the partitions. A short partition contributes all it has. */
 export function newestOffsets(ranges: readonly OffsetRange[], count: number): OffsetRange[] {
-  let left = count
+  let remainingCount = count
   return ranges
     .toSorted((a, b) => a.to - a.from - (b.to - b.from))
     .map((range, index) => {
-      const share = Math.min(countOffsets([range]), Math.ceil(left / (ranges.length - index)))
-      left -= share
+      const share = Math.min(countOffsets([range]), Math.ceil(remainingCount / (ranges.length - index)))
+      remainingCount -= share
       return { ...range, from: range.to - share }
     })
 }

@@ -35,7 +35,7 @@ export interface LineOptions {
 export class RecordLines {
   readonly #options: LineOptions
   readonly #scanner: JsonScanner
-  readonly #declared = new Set<string>()
+  readonly #declaredSchemas = new Set<string>()
   #buffer = Buffer.allocUnsafe(BUFFER_BYTES)
   #length = 0
   #lineCount = 0
@@ -117,8 +117,8 @@ export class RecordLines {
     if ('reason' in decoded) return decoded
     const message = decoder.codec.messageOf?.(payload.bytes) ?? null
     const name = `${payload.key} ${message}`
-    if (!this.#declared.has(name)) declareSchema(this.#options.content.shape, decoder.schema, message)
-    this.#declared.add(name)
+    if (!this.#declaredSchemas.has(name)) declareSchema(this.#options.content.shape, decoder.schema, message)
+    this.#declaredSchemas.add(name)
     return Buffer.from(decoded.text)
   }
 

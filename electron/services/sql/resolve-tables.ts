@@ -41,12 +41,14 @@ export async function resolveTables(
       continue
     }
     const table = await findTable(use, resolver)
-    const earlier = [...tables].find(([, other]) => identityOf(other) === identityOf(table))?.[0]
-    const view = earlier ?? `loupe_table_${tables.size}`
+    const existingEntry = [...tables].find(([, other]) => identityOf(other) === identityOf(table))?.[0]
+    const view = existingEntry ?? `loupe_table_${tables.size}`
     // All references to a topic share one scan, so the conditions of a single reference cannot be pushed down.
     tables.set(
       view,
-      earlier === undefined ? table : { ...table, demand: { conditions: [], fields: use.demand.fields } },
+      existingEntry === undefined
+        ? table
+        : { ...table, demand: { conditions: [], fields: use.demand.fields } },
     )
     edits.push({ start, end, text: use.hasAlias ? ` ${view} ` : ` ${view} AS ${quoteName(name)} ` })
   }
@@ -74,9 +76,9 @@ async function findTable(use: TableUse, resolver: Resolver): Promise<Table> {
   const topic = findNamed(topics, name)
   if (topic !== undefined)
     return { connectionId, topic: topic.name, topicId: topic.topicId, demand: use.demand }
-  const known = [...topics.map((one) => one.name), ...KAFKA_TABLES.map((one) => `kafka.${one.name}`)]
+  const tableNames = [...topics.map((one) => one.name), ...KAFKA_TABLES.map((one) => `kafka.${one.name}`)]
   const suggestion =
-    suggestName(name, known) ||
+    suggestName(name, tableNames) ||
     (other === undefined
       ? suggestName(
           first,

@@ -72,8 +72,8 @@ export async function runStatement(call: RunCall, parts: RunParts): Promise<SqlR
     return result
   } finally {
     session.close()
-    const unused = result === undefined ? [call.resultFile, `${call.resultFile}.wal`] : []
-    for (const file of [workFolder, ...unused]) fs.rmSync(file, { recursive: true, force: true })
+    const unusedFiles = result === undefined ? [call.resultFile, `${call.resultFile}.wal`] : []
+    for (const file of [workFolder, ...unusedFiles]) fs.rmSync(file, { recursive: true, force: true })
     parts.snapshots.shrinkTo(limits.snapshotBytes)
   }
 }

@@ -33,14 +33,14 @@ function valuePattern(shape: Shape): string {
   const { kinds, items, hint } = shape
   const digits = Math.min(shape.digits, DOUBLE_DIGITS)
   const scale = Math.min(shape.scale, DOUBLE_DIGITS - digits - 1)
-  const whole = String.raw`-?(?:0|[1-9]\d{0,${digits - 1}})`
+  const integerPattern = String.raw`-?(?:0|[1-9]\d{0,${digits - 1}})`
   const hasTimes = !(kinds & Kind.text) && hint !== 'number'
   const choices = [
     kinds & Kind.text && TEXT,
     kinds & Kind.timestamp && hasTimes && `"${DAY}${TIME}"`,
     kinds & Kind.date && hasTimes && `"${DAY}"`,
-    kinds & Kind.fraction && digits > 0 && scale > 0 && String.raw`${whole}\.\d{1,${scale}}`,
-    kinds & Kind.integer && digits > 0 && whole,
+    kinds & Kind.fraction && digits > 0 && scale > 0 && String.raw`${integerPattern}\.\d{1,${scale}}`,
+    kinds & Kind.integer && digits > 0 && integerPattern,
     kinds & Kind.boolean && 'true|false',
     kinds & Kind.object && objectPattern(shape),
     kinds & Kind.list && items && String.raw`\[(?:${valuePattern(items)}(?:, ?(?!\])|(?=\])))*\]`,

@@ -132,11 +132,11 @@ export class SqlEngine {
       null,
       context,
     )
-    let sent: SqlProgress | null = null
+    let lastSentProgress: SqlProgress | null = null
     for (;;) {
       const result = await Promise.race([running, setTimeout(PROGRESS_INTERVAL_MS, null)])
-      if (result === null && sent === progress) continue
-      sent = progress
+      if (result === null && lastSentProgress === progress) continue
+      lastSentProgress = progress
       yield result ?? progress
       if (result !== null) return
     }

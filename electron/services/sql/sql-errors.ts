@@ -35,9 +35,9 @@ export function syntaxError(statement: EditedText, offset: number, message: stri
     return errorAt(place, `Syntax error: ${message.slice(0, MAX_MESSAGE_LENGTH)}.`)
   const tokens = sqlTokens(statement.text)
   const before = tokens.filter(({ end }) => end <= offset).map(({ text }) => text)
-  const found = tokens[before.length]?.text
-  const start = `Syntax error at ${found === undefined ? 'the end of the statement' : `“${found}”`}.`
-  if (found === '-')
+  const unexpectedToken = tokens[before.length]?.text
+  const start = `Syntax error at ${unexpectedToken === undefined ? 'the end of the statement' : `“${unexpectedToken}”`}.`
+  if (unexpectedToken === '-')
     return errorAt(place, `${start} A name with a dash needs double quotes, for example "dead-letters".`)
   // The parser reads a misspelled keyword as an alias, and fails at the next token.
   for (const token of tokens.slice(Math.max(0, before.length - 1), before.length + 1)) {

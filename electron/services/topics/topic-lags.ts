@@ -60,15 +60,15 @@ function isShareType(groupType: string): boolean {
 
 /** Returns one entry for each topic, with the highest known lag. */
 export function worstLags(lags: readonly GroupLag[]): TopicLag[] {
-  const worst = new Map<string, TopicLag>()
+  const highestLags = new Map<string, TopicLag>()
   for (const { topic, groupId, lagRecords } of lags) {
-    const known = worst.get(topic)
+    const known = highestLags.get(topic)
     const isWorse = known === undefined || (lagRecords ?? -1) > (known.lagRecords ?? -1)
-    worst.set(topic, {
+    highestLags.set(topic, {
       topic,
       groupCount: (known?.groupCount ?? 0) + 1,
       ...(isWorse ? { groupId, lagRecords } : { groupId: known.groupId, lagRecords: known.lagRecords }),
     })
   }
-  return [...worst.values()]
+  return [...highestLags.values()]
 }

@@ -79,8 +79,8 @@ export async function readTopicStats(
   const { names, signal } = options
   if (names.length === 0) return []
   const metadata = await client.metadata({ topics: names, signal })
-  const known = names.flatMap((name) => metadata.topics.get(name) ?? [])
-  const partitionsWithLeader = known.flatMap((topic) =>
+  const existingTopics = names.flatMap((name) => metadata.topics.get(name) ?? [])
+  const partitionsWithLeader = existingTopics.flatMap((topic) =>
     topic.partitions
       .filter(({ leaderId }) => leaderId >= 0)
       .map(({ partition }) => ({ topic: topic.name, partition })),
@@ -93,23 +93,23 @@ export async function readTopicStats(
     client.admin.listOffsets(at(LATEST), limits),
     client.admin.listOffsets(at(NEWEST_TIMESTAMP), limits),
     client.admin.describeConfigs(
-      known.map(({ name }) => ({ type: 'topic' as const, name, keys: WANTED_CONFIGS })),
+      existingTopics.map(({ name }) => ({ type: 'topic' as const, name, keys: WANTED_CONFIGS })),
       { signal },
     ),
     client.admin.describeLogDirs(brokerIds, { ...limits, partitions: partitionsWithLeader }),
     client.admin.describeProducers(partitionsWithLeader, limits),
   ])
   const transactional = topicsWithTransactions(producers)
-  const sizes = leaderSizes(known, logDirs)
+  const sizes = leaderSizes(existingTopics, logDirs)
   const configsByName = new Map(configs.map((config) => [config.name, config]))
   return names.map((name): TopicStats => {
     const topic = metadata.topics.get(name)
     if (topic === undefined || topic.error !== null) {
       return { ...NOTHING_KNOWN, name, error: rowError(topic?.error ?? null) ?? 'The topic does not exist.' }
     }
-    const described = configsByName.get(name)
+    const configResult = configsByName.get(name)
     const records = countRecords(name, starts, ends)
-    const cleanupPolicy = valueOf(described?.configs, 'cleanup.policy')
+    const cleanupPolicy = valueOf(configResult?.configs, 'cleanup.policy')
     const newestTimes = newest.filter((one) => one.topic === name).map((one) => one.timestampMs)
     const lastWriteMs = newestTimes.reduce(maxInt64, -1)
     return {
@@ -120,11 +120,11 @@ export async function readTopicStats(
       isPartial: records.ends.partitions.length < topic.partitions.length,
       sizeBytes: sizes.get(name) ?? null,
       cleanupPolicy,
-      retentionMs: numberOf(described?.configs, 'retention.ms'),
-      minInSyncReplicas: numberOf(described?.configs, 'min.insync.replicas'),
+      retentionMs: numberOf(configResult?.configs, 'retention.ms'),
+      minInSyncReplicas: numberOf(configResult?.configs, 'min.insync.replicas'),
       recordsPerSec: options.samples.rate(options.connectionId, name, records.ends),
       lastWriteMs: lastWriteMs >= 0 ? int64ToJson(lastWriteMs) : null,
-      error: rowError(described?.error ?? null),
+      error: rowError(configResult?.error ?? null),
     }
   })
 }

@@ -64,12 +64,12 @@ export function createTopicsService(access: ClusterAccess, clock: Clock): Topics
       asAppErrors(`Reading the consumers of ${name}`, () =>
         readTopicConsumers(access.client(connectionId), name, signal),
       ),
-    ...changes(access, clock),
+    ...createWriteMethods(access, clock),
   }
 }
 
 /** The methods that change the cluster immediately. For staged operations, see the `changes` service. */
-function changes(access: ClusterAccess, clock: Clock): Pick<Topics, 'create' | 'deleteRecords'> {
+function createWriteMethods(access: ClusterAccess, clock: Clock): Pick<Topics, 'create' | 'deleteRecords'> {
   return {
     create: (input, { signal }) =>
       asAppErrors(`Creating topic ${input.name}`, () =>
@@ -109,14 +109,19 @@ function changes(access: ClusterAccess, clock: Clock): Pick<Topics, 'create' | '
 function toCreationChange(input: CreateTopicInput): LoggedChange<unknown> {
   const { name, partitionCount, replicationFactor, configs } = input
   const options = Object.entries(configs).flatMap(([config, value]) => ['--config', `${config}=${value}`])
-  const size = ['--partitions', String(partitionCount), '--replication-factor', String(replicationFactor)]
+  const partitionAndReplicaArgs = [
+    '--partitions',
+    String(partitionCount),
+    '--replication-factor',
+    String(replicationFactor),
+  ]
   return {
     ...input,
     action: 'create a topic',
     objectName: name,
     log: {
       action: 'Create topic',
-      command: ['kafka-topics.sh', '--create', '--topic', name, ...size, ...options],
+      command: ['kafka-topics.sh', '--create', '--topic', name, ...partitionAndReplicaArgs, ...options],
       outcome: () => ({ after: partitionCount === 1 ? '1 partition' : `${partitionCount} partitions` }),
     },
   }
@@ -155,7 +160,7 @@ function summaryOf(topic: TopicMetadata): TopicSummary {
 }
 
 function replicationFactorOf(topic: TopicMetadata): number {
-  return topic.partitions.reduce((most, { replicas }) => Math.max(most, replicas.length), 0)
+  return topic.partitions.reduce((max, { replicas }) => Math.max(max, replicas.length), 0)
 }
 
 async function readTopic(client: KafkaClient, name: string, signal: AbortSignal): Promise<TopicDetail> {
@@ -164,13 +169,13 @@ async function readTopic(client: KafkaClient, name: string, signal: AbortSignal)
   if (topic === undefined) throw new AppError('not-found', `Topic ${name} does not exist.`)
   if (topic.error !== null) throw topic.error
   const partitionsWithLeader = topic.partitions.filter(({ leaderId }) => leaderId >= 0)
-  const at = (timestampMs: number) =>
+  const offsetQueries = (timestampMs: number) =>
     partitionsWithLeader.map(({ partition }) => ({ topic: name, partition, timestampMs }))
   // Only the metadata is required. The other values are null if a broker does not respond in time.
   const options = { signal, timeoutMs: STATS_TIMEOUT_MS }
   const [starts, ends, logDirs, configs] = await Promise.all([
-    client.admin.listOffsets(at(EARLIEST), options),
-    client.admin.listOffsets(at(LATEST), options),
+    client.admin.listOffsets(offsetQueries(EARLIEST), options),
+    client.admin.listOffsets(offsetQueries(LATEST), options),
     client.admin.describeLogDirs(
       metadata.brokers.map(({ brokerId }) => brokerId),
       { ...options, partitions: topic.partitions.map(({ partition }) => ({ topic: name, partition })) },

@@ -77,8 +77,8 @@ async function readProducers(
   signal: AbortSignal,
 ): Promise<{ readonly producers: readonly ProducerState[]; readonly unreadCount: number }> {
   const { topics } = await client.metadata({ fresh: true, signal })
-  const ordered = [...topics.values()].sort((a, b) => (a.name < b.name ? -1 : 1))
-  const all = ordered.flatMap(({ name, partitions }) =>
+  const sortedTopics = [...topics.values()].sort((a, b) => (a.name < b.name ? -1 : 1))
+  const all = sortedTopics.flatMap(({ name, partitions }) =>
     partitions.filter(({ leaderId }) => leaderId >= 0).map(({ partition }) => ({ topic: name, partition })),
   )
   const described = await client.admin.describeProducers(all.slice(0, MAX_PRODUCER_PARTITIONS), { signal })
@@ -140,14 +140,14 @@ async function findStillOpen(
     suspects.map(({ topic, partition }) => ({ topic, partition })),
     { signal },
   )
-  const open = new Set(
+  const openTransactionKeys = new Set(
     current.flatMap(({ topic, partition, producers }) =>
       producers.map(({ producerId, openSinceOffset }) =>
         keyOf({ topic, partition, producerId: int64ToJson(producerId), openSinceOffset }),
       ),
     ),
   )
-  return new Set(suspects.map(keyOf).filter((key) => open.has(key)))
+  return new Set(suspects.map(keyOf).filter((key) => openTransactionKeys.has(key)))
 }
 
 function keyOf(

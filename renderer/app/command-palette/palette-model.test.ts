@@ -11,7 +11,7 @@ const topic = (name: string): PaletteTarget => ({
 })
 const sources: TargetSources = {
   pages: [{ id: 'page:topics', label: 'Topics', kind: 'Page', target: routes.topics('local') }],
-  objects: [topic('orders'), topic('order-lines'), topic('payments')],
+  resources: [topic('orders'), topic('order-lines'), topic('payments')],
   recent: [],
 }
 const commands: readonly Command[] = [

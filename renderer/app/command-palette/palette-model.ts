@@ -20,7 +20,7 @@ export interface PaletteRow {
 export interface TargetSources {
   /** Shown while the query is empty. */
   readonly pages: readonly PaletteTarget[]
-  readonly objects: readonly PaletteTarget[]
+  readonly resources: readonly PaletteTarget[]
   /** Ids of recent entries, newest first. */
   readonly recent: readonly string[]
 }
@@ -38,17 +38,17 @@ const COMMAND_PREFIX = '>'
 
 /** Returns the pages and objects that match the query. Without a query, returns recent objects and all pages. */
 export function targetRows(query: string, sources: TargetSources): readonly PaletteRow[] {
-  const { pages, objects } = sources
+  const { pages, resources } = sources
   if (query.startsWith(COMMAND_PREFIX)) return []
   const recent = new Set(sources.recent)
   const text = query.trim()
   if (text === '') {
-    const byId = new Map(objects.map((object) => [object.id, object]))
+    const byId = new Map(resources.map((object) => [object.id, object]))
     const recentObjects = sources.recent.flatMap((id) => byId.get(id) ?? []).slice(0, MAX_IDLE_RECENT)
     return [...recentObjects, ...pages].slice(0, MAX_ROWS).map((item) => targetRow(item, []))
   }
   const bonus = (item: PaletteTarget) => (recent.has(item.id) ? RECENT_BONUS : 0)
-  return fuzzyRank([...pages, ...objects], { query: text, limit: MAX_ROWS, textOf: (item) => item.label })
+  return fuzzyRank([...pages, ...resources], { query: text, limit: MAX_ROWS, textOf: (item) => item.label })
     .toSorted((left, right) => right.match.score + bonus(right.item) - left.match.score - bonus(left.item))
     .map(({ item, match }) => targetRow(item, match.positions))
 }
@@ -92,11 +92,11 @@ export interface TextPart {
 
 /** Splits a text into marked and unmarked parts. */
 export function markedParts(text: string, positions: readonly number[]): readonly TextPart[] {
-  const marked = new Set(positions)
+  const matchPositions = new Set(positions)
   const parts: TextPart[] = []
   for (let start = 0, end = 1; start < text.length; start = end, end += 1) {
-    const isMarked = marked.has(start)
-    while (end < text.length && marked.has(end) === isMarked) end += 1
+    const isMarked = matchPositions.has(start)
+    while (end < text.length && matchPositions.has(end) === isMarked) end += 1
     parts.push({ start, part: text.slice(start, end), isMarked })
   }
   return parts

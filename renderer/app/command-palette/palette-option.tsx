@@ -11,7 +11,7 @@ interface PaletteOptionProps {
 }
 
 /** Kinds whose labels use the normal font. Other labels use the monospaced font. */
-const KINDS_WITH_WORDS: ReadonlySet<string> = new Set(['Action', 'Page', 'Setting', 'Connection'])
+const PROSE_KINDS: ReadonlySet<string> = new Set(['Action', 'Page', 'Setting', 'Connection'])
 
 export function PaletteOption({ id, row, isActive, onPoint, onChoose }: PaletteOptionProps) {
   const isDisabled = (row.disabledReason ?? null) !== null
@@ -25,8 +25,8 @@ export function PaletteOption({ id, row, isActive, onPoint, onChoose }: PaletteO
       onPointerMove={isActive ? undefined : onPoint}
       onClick={onChoose}
     >
-      <span className={cx('truncate', 'fill', !KINDS_WITH_WORDS.has(row.kind) && 'mono')}>
-        <Marked text={row.label} positions={row.positions} />
+      <span className={cx('truncate', 'fill', !PROSE_KINDS.has(row.kind) && 'mono')}>
+        <HighlightedText text={row.label} positions={row.positions} />
       </span>
       {isDisabled && <span className="palette-kind truncate">{row.disabledReason}</span>}
       {row.shortcut !== undefined && <KeyHint keys={row.shortcut} />}
@@ -38,7 +38,13 @@ export function PaletteOption({ id, row, isActive, onPoint, onChoose }: PaletteO
   )
 }
 
-function Marked({ text, positions }: { readonly text: string; readonly positions: readonly number[] }) {
+function HighlightedText({
+  text,
+  positions,
+}: {
+  readonly text: string
+  readonly positions: readonly number[]
+}) {
   return markedParts(text, positions).map(({ start, part, isMarked }) =>
     isMarked ? <b key={start}>{part}</b> : part,
   )

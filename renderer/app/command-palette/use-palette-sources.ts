@@ -9,7 +9,7 @@ const NO_TARGETS: readonly PaletteTarget[] = []
 
 export interface PaletteSources {
   readonly pages: readonly PaletteTarget[]
-  readonly objects: readonly PaletteTarget[]
+  readonly resources: readonly PaletteTarget[]
   readonly commands: readonly Command[]
 }
 
@@ -21,7 +21,7 @@ export function usePaletteSources(): PaletteSources {
   // The list of features is constant, so the hooks always run in the same order.
   const commands = features.flatMap((feature) => feature.useCommands?.({ connectionId, openPage }) ?? [])
   const lists = features.map((feature) => feature.usePaletteTargets?.(connectionId) ?? NO_TARGETS)
-  const objects = useMemo(() => lists.flat(), lists)
+  const resources = useMemo(() => lists.flat(), lists)
   const connections = useMemo(
     () =>
       profiles
@@ -46,5 +46,5 @@ export function usePaletteSources(): PaletteSources {
     ],
     [connectionId, connections],
   )
-  return { pages, objects, commands }
+  return { pages, resources, commands }
 }

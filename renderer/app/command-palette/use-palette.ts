@@ -25,21 +25,21 @@ export function usePalette(frame: FrameActions, onClose: () => void) {
   const [query, setQuery] = useState('')
   const [active, setActive] = useState(0)
   const [command, setCommand] = useState<OpenCommand | null>(null)
-  const { pages, objects, commands } = usePaletteSources()
+  const { pages, resources, commands } = usePaletteSources()
   const frameCommands = useFrameCommands(frame)
   const openPage = useOpenPage()
   const kind = command?.choice.kind
   const candidates = useMemo(
     () =>
       kind === undefined
-        ? { pages, objects, recent }
+        ? { pages, resources, recent }
         : {
             // The second step lists all objects before the user types.
-            pages: objects.filter((object) => object.kind === kind && object.connectionName === undefined),
-            objects: NO_TARGETS,
+            pages: resources.filter((object) => object.kind === kind && object.connectionName === undefined),
+            resources: NO_TARGETS,
             recent,
           },
-    [kind, pages, objects, recent],
+    [kind, pages, resources, recent],
   )
   // Searching many names takes longer than a frame, so a change of the active row does not search again.
   const targets = useMemo(() => targetRows(query, candidates), [query, candidates])

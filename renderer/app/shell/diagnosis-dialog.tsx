@@ -20,11 +20,11 @@ const STEPS = [
 export function DiagnosisDialog({ onClose }: { readonly onClose: () => void }) {
   const client = useClient()
   const { id, name } = useConnection()
-  const open = useCallback(
+  const openStream = useCallback(
     (signal: AbortSignal) => client.connections.diagnose({ connectionId: id }, { signal }),
     [client, id],
   )
-  const { latest = [], error, state, restart } = useStream(open, { capacity: 1 })
+  const { latest = [], error, state, restart } = useStream(openStream, { capacity: 1 })
   return (
     <Dialog
       isOpen

@@ -11,10 +11,10 @@ import { type NavEntry, navEntries, pageAt } from '../features.ts'
 
 export function SideNav({ isFolded, onFold }: { readonly isFolded: boolean; readonly onFold: () => void }) {
   const global = navEntries.filter(({ isGlobal }) => isGlobal === true)
-  const ofConnection = navEntries.filter(({ isGlobal }) => isGlobal !== true)
+  const connectionEntries = navEntries.filter(({ isGlobal }) => isGlobal !== true)
   return (
     <nav className="side-nav" aria-label="Main">
-      <NavList items={ofConnection} isFolded={isFolded} />
+      <NavList items={connectionEntries} isFolded={isFolded} />
       <div className="side-line" />
       <NavList items={global} isFolded={isFolded} />
       <div className="fill" />

@@ -25,10 +25,10 @@ export interface ConfigRowProps {
   readonly onStage?: (name: string, value: string | null) => Promise<void>
 }
 
-type Editing = { readonly draft: string; readonly isBusy: boolean; readonly problem: string | null }
+type EditState = { readonly draft: string; readonly isBusy: boolean; readonly problem: string | null }
 
 export function ConfigRow({ config, onChange, onStage }: ConfigRowProps) {
-  const [editing, setEditing] = useState<Editing | null>(null)
+  const [editing, setEditing] = useState<EditState | null>(null)
   const button = useRef<HTMLButtonElement>(null)
   const canEdit = onChange !== undefined && !config.isReadOnly
   const [sourceLabel, sourceTone] = SOURCES[config.source]
@@ -142,7 +142,7 @@ function ConfigValue({ config, canEdit, buttonRef, onEdit }: ConfigValueProps) {
 
 interface ConfigEditorProps {
   readonly name: string
-  readonly editing: Editing
+  readonly editing: EditState
   readonly onDraft: (draft: string) => void
   readonly onSave: () => void
   readonly onStage: (() => void) | null

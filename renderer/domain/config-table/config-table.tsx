@@ -45,7 +45,8 @@ export function ConfigTable(props: ConfigTableProps) {
     [configs, filter, isOverridesOnly],
   )
   const groups = useMemo(() => groupCounts(configs ?? []), [configs])
-  const shown = group === null ? matching : matching.filter(({ name }) => configCategory(name) === group)
+  const visibleConfigs =
+    group === null ? matching : matching.filter(({ name }) => configCategory(name) === group)
   const scroller = useRef<HTMLDivElement>(null)
   useScrollMemory(scroller, 'configs')
   if (error !== null && configs === undefined)
@@ -74,14 +75,14 @@ export function ConfigTable(props: ConfigTableProps) {
           aria-label={`Configs of ${label}`}
         >
           {isWaiting && <ConfigSkeleton />}
-          {configs !== undefined && shown.length === 0 && (
+          {configs !== undefined && visibleConfigs.length === 0 && (
             <EmptyState title={isOverridesOnly ? 'No override found' : 'No config has this name'}>
               {isOverridesOnly
                 ? 'Turn off “Overrides only” or clear the filter to see more.'
                 : 'Clear the filter to see all.'}
             </EmptyState>
           )}
-          {shown.length > 0 && (
+          {visibleConfigs.length > 0 && (
             <table className="config-table">
               <thead>
                 <tr>
@@ -93,7 +94,7 @@ export function ConfigTable(props: ConfigTableProps) {
                   </th>
                 </tr>
               </thead>
-              {groupedRows(shown).map(([name, entries]) => (
+              {groupedRows(visibleConfigs).map(([name, entries]) => (
                 <tbody key={name}>
                   {group === null && (
                     <tr className="config-group">

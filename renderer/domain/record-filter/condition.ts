@@ -102,7 +102,7 @@ export function subjectText(target: FilterTarget): string {
     case 'any':
       return ''
     case 'header':
-      return `header ${quoted(target.name)}`
+      return `header ${quoteIfNeeded(target.name)}`
     case 'field':
       return pathText(target.path)
     default:
@@ -112,7 +112,7 @@ export function subjectText(target: FilterTarget): string {
 
 /** Returns the path as text, such as `lines.0.sku`. Names with special characters are in quotation marks. */
 export function pathText(path: readonly string[]): string {
-  const text = path.map(quoted).join('.')
+  const text = path.map(quoteIfNeeded).join('.')
   return RESERVED.has(path[0] ?? '') ? `value.${text}` : text
 }
 
@@ -186,7 +186,7 @@ function parsePath(text: string): string[] {
   return (parts ?? []).map(unquote)
 }
 
-function quoted(name: string): string {
+function quoteIfNeeded(name: string): string {
   return /^[\w$@/-]+$/.test(name) ? name : JSON.stringify(name)
 }
 

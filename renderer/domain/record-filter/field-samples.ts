@@ -28,14 +28,14 @@ const MAX_SUGGESTED_VALUES = 5
 /** Maximum length of a suggested value. */
 const MAX_VALUE_CHARACTERS = 60
 
-interface Counted {
+interface FieldCounts {
   readonly path: readonly string[]
   readonly values: Map<string, number>
   count: number
 }
 
 export function sampleFields(rows: readonly RecordPreview[]): Samples {
-  const fields = new Map<string, Counted>()
+  const fields = new Map<string, FieldCounts>()
   const records = rows.filter(({ value }) => value.kind === 'json').slice(0, MAX_RECORDS)
   for (const { value } of records) collect(fields, { text: value.text, span: jsonRoot(value.text), path: [] })
   const found = [...fields.values()].map(({ path, values, count }) => ({
@@ -56,7 +56,7 @@ interface Place {
 }
 
 /** Ignores the elements of arrays, because a condition can compare only one element, by its index. */
-function collect(fields: Map<string, Counted>, { text, span, path }: Place): void {
+function collect(fields: Map<string, FieldCounts>, { text, span, path }: Place): void {
   if (span.type !== 'object') return
   for (const child of jsonChildren(text, span, MAX_FIELDS).children) {
     const childPath = [...path, child.name]
@@ -68,13 +68,14 @@ function collect(fields: Map<string, Counted>, { text, span, path }: Place): voi
   }
 }
 
-function count(fields: Map<string, Counted>, path: readonly string[], value: string): void {
+function count(fields: Map<string, FieldCounts>, path: readonly string[], value: string): void {
   const key = JSON.stringify(path)
   const field = fields.get(key) ?? { path, values: new Map<string, number>(), count: 0 }
   if (!fields.has(key) && fields.size >= MAX_FIELDS) return
   fields.set(key, field)
   field.count += 1
   if (value.length > MAX_VALUE_CHARACTERS) return
-  const known = field.values.get(value)
-  if (known !== undefined || field.values.size < MAX_VALUES) field.values.set(value, (known ?? 0) + 1)
+  const valueCount = field.values.get(value)
+  if (valueCount !== undefined || field.values.size < MAX_VALUES)
+    field.values.set(value, (valueCount ?? 0) + 1)
 }

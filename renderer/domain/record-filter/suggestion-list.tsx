@@ -48,18 +48,18 @@ export function SuggestionList({ id, input, texts }: SuggestionListProps) {
           </div>
           {members.map((suggestion) => {
             index += 1
-            const own = index
+            const optionIndex = index
             return (
               <div
-                key={own}
-                id={`${id}-${own}`}
+                key={optionIndex}
+                id={`${id}-${optionIndex}`}
                 role="option"
-                aria-selected={own === activeIndex}
+                aria-selected={optionIndex === activeIndex}
                 className={cx('suggestion', suggestion.type === 'complete' && 'suggestion--inline')}
                 onClick={() => accept(suggestion)}
               >
                 <SuggestionText suggestion={suggestion} texts={texts} />
-                {own === firstField && <KeyHint keys="Tab" />}
+                {optionIndex === firstField && <KeyHint keys="Tab" />}
               </div>
             )
           })}

@@ -41,12 +41,12 @@ export interface FilterInput {
 }
 
 /** The text in the input, and the index of the condition that it replaces. They are kept after a reload. */
-const Typed = z.object({ text: z.string(), edited: z.number().nullable() })
-type Typed = z.infer<typeof Typed>
+const InputState = z.object({ text: z.string(), edited: z.number().nullable() })
+type InputState = z.infer<typeof InputState>
 
-const NOTHING_TYPED: Typed = { text: '', edited: null }
+const NOTHING_TYPED: InputState = { text: '', edited: null }
 
-const parseTyped = (stored: unknown) => Typed.safeParse(stored).data ?? null
+const parseInputState = (stored: unknown) => InputState.safeParse(stored).data ?? null
 
 export function useFilterInput({
   conditions,
@@ -57,7 +57,7 @@ export function useFilterInput({
   onLeave,
 }: FilterInputOptions): FilterInput {
   const input = useRef<HTMLInputElement>(null)
-  const [{ text, edited }, setTyped] = usePageState('filter.typed', NOTHING_TYPED, parseTyped)
+  const [{ text, edited }, setTyped] = usePageState('filter.typed', NOTHING_TYPED, parseInputState)
   const [activeIndex, setActiveIndex] = useState(0)
   const [samples, setSamples] = useState(NO_SAMPLES)
   const groups = useMemo(() => suggest(text, samples, { hasNewest }), [text, samples, hasNewest])

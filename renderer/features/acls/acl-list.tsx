@@ -57,8 +57,8 @@ export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListP
   const table = useRef<DataTableHandle>(null)
   const all = useMemo(() => toAclRows(acls ?? NO_ACLS), [acls])
   const rows = useMemo(() => matchingAclRows(all, filter), [all, filter])
-  const chosen = rows.filter(({ key }) => selected.has(key)).flatMap((row) => row.acls)
-  const denying = result?.answer.decidedBy === 'deny' ? result.answer.denying : null
+  const selectedAcls = rows.filter(({ key }) => selected.has(key)).flatMap((row) => row.acls)
+  const denyAcl = result?.answer.decidedBy === 'deny' ? result.answer.denying : null
 
   return (
     <>
@@ -69,8 +69,8 @@ export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListP
         result={result}
         problem={question !== null && ask.isError ? errorMessage(ask.error) : null}
       >
-        {denying !== null && (
-          <Button isSmall disabledReason={readOnlyReason} onClick={() => setDeleted([denying])}>
+        {denyAcl !== null && (
+          <Button isSmall disabledReason={readOnlyReason} onClick={() => setDeleted([denyAcl])}>
             Delete this ACL…
           </Button>
         )}
@@ -90,7 +90,7 @@ export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListP
                   onChange={setFilter}
                   onLeave={() => table.current?.focus()}
                 />
-                {chosen.length === 0 ? (
+                {selectedAcls.length === 0 ? (
                   <Segmented
                     label="Order of the ACLs"
                     value={order}
@@ -102,8 +102,8 @@ export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListP
                   />
                 ) : (
                   <SelectionActions
-                    acls={chosen}
-                    onDelete={() => setDeleted(chosen)}
+                    acls={selectedAcls}
+                    onDelete={() => setDeleted(selectedAcls)}
                     onClear={() => setSelected(NO_SELECTION)}
                   />
                 )}
@@ -161,11 +161,13 @@ function Scope(props: {
 }) {
   const countOf = (rows: readonly AclRow[]) => rows.reduce((sum, { acls }) => sum + acls.length, 0)
   const total = countOf(props.all)
-  const shown = countOf(props.shown)
+  const visibleCount = countOf(props.shown)
   return (
     <StatusScope>
       <span>
-        {shown === total ? plural(total, 'ACL') : `${formatInteger(shown)} of ${plural(total, 'ACL')}`}
+        {visibleCount === total
+          ? plural(total, 'ACL')
+          : `${formatInteger(visibleCount)} of ${plural(total, 'ACL')}`}
       </span>
       <Age atMs={props.updatedAtMs} />
     </StatusScope>

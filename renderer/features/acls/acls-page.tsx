@@ -39,9 +39,9 @@ export function AclsPage() {
   const listed = list.data?.state === 'listed' ? list.data : undefined
   const principals = listed === undefined ? [] : principalsOf(listed)
   const closeDialog = () => setSearch({ dialog: undefined })
-  const shown = { matrix: list, acls: list, users, quotas }[view]
+  const activeQuery = { matrix: list, acls: list, users, quotas }[view]
   const showsAcls = view === 'matrix' || view === 'acls'
-  const canAdd = showsAcls ? listed !== undefined : Array.isArray(shown.data)
+  const canAdd = showsAcls ? listed !== undefined : Array.isArray(activeQuery.data)
   return (
     <Page
       title="ACLs"
@@ -59,7 +59,7 @@ export function AclsPage() {
           ]}
         />
       }
-      readAtMs={shown.dataUpdatedAt}
+      readAtMs={activeQuery.dataUpdatedAt}
       summary={
         showsAcls &&
         listed !== undefined && <AclsSummary listing={listed} principalCount={principals.length} />

@@ -30,11 +30,11 @@ export function AddDialog({ existing, principals, onClose }: AddDialogProps) {
   const [single, setSingle] = useState<RuleDraft>(EMPTY_RULE)
   const template = TEMPLATES.find(({ id }) => id === kind)
   const textOf = (fieldId: string) => texts[fieldId] ?? ''
-  const chosen = template === undefined ? toRules(single) : template.rulesFor(textOf)
+  const selectedRules = template === undefined ? toRules(single) : template.rulesFor(textOf)
   const missing = template?.fields.find(({ id, isRequired }) => isRequired && textOf(id).trim() === '')
   const permission = template === undefined ? single.permission : 'ALLOW'
-  const known = new Set(existing.map(aclKey))
-  const acls = chosen.map(
+  const existingKeys = new Set(existing.map(aclKey))
+  const acls = selectedRules.map(
     (rule): Acl => ({
       ...rule,
       principal: toPrincipal(principal),
@@ -42,7 +42,7 @@ export function AddDialog({ existing, principals, onClose }: AddDialogProps) {
       permission,
     }),
   )
-  const added = acls.filter((acl) => !known.has(aclKey(acl)))
+  const added = acls.filter((acl) => !existingKeys.has(aclKey(acl)))
   const problem = problemOf({ principal, missing: missing?.label, acls, added })
   return (
     <ChangeDialog
@@ -85,7 +85,7 @@ export function AddDialog({ existing, principals, onClose }: AddDialogProps) {
         value={host}
         onChange={setHost}
       />
-      <RuleList rules={acls} known={known} />
+      <RuleList rules={acls} known={existingKeys} />
     </ChangeDialog>
   )
 }
@@ -122,9 +122,7 @@ function TemplateFields({ template, textOf, onChange }: TemplateFieldsProps) {
       key={id}
       label={isRequired ? label : `${label} (optional)`}
       placeholder={placeholder}
-      {...(index === 0
-        ? { help: 'Separate names by commas. End a name with * for all that begin with it.' }
-        : {})}
+      {...(index === 0 ? { help: 'Separate names by commas. A trailing * matches a prefix.' } : {})}
       value={textOf(id)}
       suggestions={suggests === undefined ? [] : suggestions[suggests]}
       onChange={(text) => onChange(id, text)}

@@ -21,7 +21,7 @@ const principalColumn: Column<AclRow> = {
 const resourceColumn: Column<AclRow> = {
   id: 'resource',
   header: 'Resource',
-  hint: 'A name that ends with * stands for all resources that begin with it',
+  hint: 'A trailing * matches all resources with that prefix',
   width: 260,
   minWidth: 160,
   isFlexible: true,
@@ -34,7 +34,7 @@ const otherColumns: readonly Column<AclRow>[] = [
   {
     id: 'permission',
     header: 'Permission',
-    hint: 'An ACL that denies is stronger than every ACL that allows',
+    hint: 'Deny takes precedence over Allow',
     width: 96,
     sortBy: ({ acls: [{ permission }] }) => permission,
     cell: ({ acls: [{ permission }] }) => (permission === 'DENY' ? <Badge tone="bad">Deny</Badge> : 'Allow'),

@@ -60,7 +60,7 @@ export function SingleRuleFields(props: {
       {draft.resourceType !== 'CLUSTER' && (
         <TextField
           label="Names"
-          help="Separate names by commas. End a name with * for all that begin with it."
+          help="Separate names by commas. A trailing * matches a prefix."
           placeholder="orders, shop.*"
           isData
           value={draft.names}

@@ -132,12 +132,12 @@ function useActivity({
   period,
 }: Omit<ActivityFilter, 'sinceMs'> & { readonly period: Period }) {
   const client = useClient()
-  const open = useCallback(
+  const openStream = useCallback(
     (signal: AbortSignal) => {
       const sinceMs = period === 'all' ? null : nowMs() - Number(period) * DAY_MS
       return client.activity.watch({ search, show, connectionId, sinceMs }, { signal })
     },
     [client, search, show, connectionId, period],
   )
-  return useLatest(open)
+  return useLatest(openStream)
 }

@@ -13,11 +13,11 @@ import { ratioOf } from './jobs-button.tsx'
 
 /** The running jobs, and failed jobs until the user dismisses them. */
 export function JobRows() {
-  const shown = useJobs().filter(({ state }) => state === 'running' || state === 'failed')
-  if (shown.length === 0) return null
+  const visibleJobs = useJobs().filter(({ state }) => state === 'running' || state === 'failed')
+  if (visibleJobs.length === 0) return null
   return (
     <ul className="job-rows" aria-label="Jobs">
-      {shown.map((job) => (
+      {visibleJobs.map((job) => (
         <JobRow key={job.id} job={job} />
       ))}
     </ul>

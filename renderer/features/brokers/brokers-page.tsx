@@ -51,8 +51,8 @@ export function BrokersPage() {
   const controller = summary === undefined ? null : controllerText(summary)
   const nodes = useLocalNodes()
   const columns = useMemo(() => brokerColumns(nodes), [nodes])
-  const chosen = brokers.find(({ id }) => id === search.broker)
-  const isMissing = summary !== undefined && search.broker !== undefined && chosen === undefined
+  const selectedBroker = brokers.find(({ id }) => id === search.broker)
+  const isMissing = summary !== undefined && search.broker !== undefined && selectedBroker === undefined
   const close = () => {
     setSearch({ broker: undefined })
     table.current?.focus()
@@ -140,7 +140,9 @@ export function BrokersPage() {
               />
             }
             side={
-              chosen === undefined ? null : <BrokerConfigs key={chosen.id} broker={chosen} onClose={close} />
+              selectedBroker === undefined ? null : (
+                <BrokerConfigs key={selectedBroker.id} broker={selectedBroker} onClose={close} />
+              )
             }
           />
         )}

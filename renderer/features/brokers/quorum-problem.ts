@@ -8,9 +8,12 @@ import { lostControllers } from '../../domain/node-name.ts'
  * quorum has lost its majority. For other clusters, returns the error of the last request.
  */
 export function quorumProblem(nodes: readonly LocalNode[], error: unknown): string | null {
-  const down = lostControllers(nodes).map(({ id }) => id)
-  if (down.length > 0) {
-    const names = down.length === 1 ? `Controller ${down[0]} is` : `Controllers ${down.join(', ')} are`
+  const downControllerIds = lostControllers(nodes).map(({ id }) => id)
+  if (downControllerIds.length > 0) {
+    const names =
+      downControllerIds.length === 1
+        ? `Controller ${downControllerIds[0]} is`
+        : `Controllers ${downControllerIds.join(', ')} are`
     return `${names} down: the quorum has no leader.`
   }
   return error === null ? null : errorMessage(error)

@@ -47,8 +47,10 @@ export function mapRows(map: ClusterMap, filter: MapFilter): readonly MapRow[] {
   const down = new Set(map.brokers.filter(({ isDown }) => isDown).map(({ id }) => id))
   const searchText = filter.text.trim().toLowerCase()
   const rows: MapRow[] = []
-  const ordered = [...map.topics].sort((left, right) => Number(left.isInternal) - Number(right.isInternal))
-  for (const topic of ordered) {
+  const sortedTopics = [...map.topics].sort(
+    (left, right) => Number(left.isInternal) - Number(right.isInternal),
+  )
+  for (const topic of sortedTopics) {
     if (topic.isInternal && !filter.includesInternal) continue
     if (searchText !== '' && !topic.name.toLowerCase().includes(searchText)) continue
     let isFirst = true

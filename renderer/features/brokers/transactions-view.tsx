@@ -44,10 +44,10 @@ export function TransactionsView() {
   const [text, setText] = useState('')
   const [isOnlyOpen, setOnlyOpen] = useState(false)
   const { data } = query
-  const shown = useMemo(() => filterOverview(data, text, isOnlyOpen), [data, text, isOnlyOpen])
+  const filteredOverview = useMemo(() => filterOverview(data, text, isOnlyOpen), [data, text, isOnlyOpen])
   const hangingCount = data?.producers.filter(({ isHanging }) => isHanging).length ?? 0
   const abort = useAbortTransaction()
-  const shared = {
+  const tableProps = {
     isLoading: query.isPending,
     error:
       query.isError && data === undefined ? (
@@ -85,7 +85,7 @@ export function TransactionsView() {
       {kind === 'transactions' ? (
         <DataTable
           label="Transactions"
-          rows={shown.transactions}
+          rows={filteredOverview.transactions}
           rowKey={transactionKey}
           columns={transactionColumns}
           storageKey="transactions"
@@ -101,12 +101,12 @@ export function TransactionsView() {
               {data?.transactions.length === 0 && 'Producers with a transactional id appear here.'}
             </EmptyState>
           }
-          {...shared}
+          {...tableProps}
         />
       ) : (
         <DataTable
           label="Producers"
-          rows={shown.producers}
+          rows={filteredOverview.producers}
           rowKey={producerKey}
           columns={producerColumns}
           storageKey="producers"
@@ -117,7 +117,7 @@ export function TransactionsView() {
               {data?.producers.length === 0 && 'Idempotent and transactional producers appear here.'}
             </EmptyState>
           }
-          {...shared}
+          {...tableProps}
         />
       )}
       {data !== undefined && <OverviewScope data={data} hangingCount={hangingCount} />}

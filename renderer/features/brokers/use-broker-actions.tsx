@@ -31,7 +31,7 @@ export function useBrokerActions(): {
   const isLocal = connectionId === LOCAL_CONNECTION_ID
   const { readOnlyReason, confirm } = useGuardedAction()
   const nodeActions = useNodeActions()
-  const rolling = useRollingRestart(local)
+  const rollingRestart = useRollingRestart(local)
   const elect = useMutation({
     mutationFn: (answer: { readonly confirmation?: string }) =>
       client.brokers.electPreferred({ connectionId, ...answer }),
@@ -48,7 +48,7 @@ export function useBrokerActions(): {
       disabledReason: readOnlyReason,
       onSelect: () => void askToElect(),
     },
-    ...(isLocal ? [rolling.entry] : []),
+    ...(isLocal ? [rollingRestart.entry] : []),
   ]
   return {
     menu: (
@@ -74,18 +74,18 @@ export function useBrokerActions(): {
         )}
         {isLocal && <ClusterStrips status={local} />}
         {nodeActions.dialog}
-        {rolling.dialog}
+        {rollingRestart.dialog}
       </>
     ),
   }
 }
 
 function electionText({ electedCount, failed }: ElectionResult): string {
-  const elected =
+  const electedText =
     electedCount === 0 && failed.length === 0
       ? 'The preferred replica already leads every partition.'
       : `${plural(electedCount, 'partition')} moved to the preferred leader.`
   const [first] = failed
-  if (first === undefined) return elected
-  return `${elected} The election failed for ${plural(failed.length, 'partition')}. First error, for ${first.topic}-${first.partition}: ${first.error}`
+  if (first === undefined) return electedText
+  return `${electedText} The election failed for ${plural(failed.length, 'partition')}. First error, for ${first.topic}-${first.partition}: ${first.error}`
 }

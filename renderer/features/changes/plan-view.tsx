@@ -22,7 +22,7 @@ export function PlanView() {
   const [unticked, setUnticked] = useState<ReadonlySet<string>>(new Set())
   const unstage = useUnstage()
   const ready = lines.filter(({ preview }) => preview.problem === null && !unticked.has(preview.target))
-  const { apply, error, isBusy, nameField, readOnlyReason } = useApplication(ready)
+  const { apply, error, isBusy, nameField, readOnlyReason } = useApplyPlan(ready)
   const toggle = (target: string, isTicked: boolean) =>
     setUnticked(
       (current) => new Set(isTicked ? [...current].filter((one) => one !== target) : [...current, target]),
@@ -66,7 +66,7 @@ export function PlanView() {
 }
 
 /** Applies the ready changes after the confirmation that the connection or a deletion requires. */
-function useApplication(ready: readonly PlanLine[]) {
+function useApplyPlan(ready: readonly PlanLine[]) {
   const { name, guard } = useConnection()
   const { confirm, readOnlyReason } = useGuardedAction()
   const application = useApply()
@@ -75,16 +75,16 @@ function useApplication(ready: readonly PlanLine[]) {
   const input = useRef<HTMLInputElement>(null)
   const changes = ready.map(({ change }) => change)
   const objectName = confirmationNameOf(changes, name)
-  const isTyped = ready.length > 0 && (guard === 'typed' || changes.some(isDeletion))
+  const needsTypedName = ready.length > 0 && (guard === 'typed' || changes.some(isDeletion))
   const apply = async () => {
     if (ready.length === 0 || readOnlyReason !== null || application.isPending) return
-    if (isTyped && typed !== objectName) {
+    if (needsTypedName && typed !== objectName) {
       setProblem(`To apply, type ${objectName}.`)
       input.current?.focus()
       return
     }
     setProblem(null)
-    const answer = isTyped
+    const answer = needsTypedName
       ? { confirmation: objectName }
       : await confirm({
           title: `Apply ${plural(ready.length, 'change')}`,
@@ -95,7 +95,7 @@ function useApplication(ready: readonly PlanLine[]) {
     if (answer === null) return
     application.mutate({ lines: ready, ...answer })
   }
-  const nameField = isTyped && readOnlyReason === null && (
+  const nameField = needsTypedName && readOnlyReason === null && (
     <label className="changes-name">
       <span className="secondary">Type {objectName}</span>
       <TextField

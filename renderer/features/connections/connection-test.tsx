@@ -38,11 +38,11 @@ export type TestedSettings = Pick<
 /** Tests a connection with these settings. Null stops the test. */
 export function useConnectionTest(settings: TestedSettings | null): ConnectionTestView {
   const client = useClient()
-  const open = useCallback(
+  const openStream = useCallback(
     (signal: AbortSignal) => client.connections.test(settings ?? { bootstrapServers: '' }, { signal }),
     [client, settings],
   )
-  return useStream(open, { capacity: MAX_STEPS, isEnabled: settings !== null })
+  return useStream(openStream, { capacity: MAX_STEPS, isEnabled: settings !== null })
 }
 
 export interface TestResultProps {
@@ -73,7 +73,7 @@ export function TestResult({ test, onUseAddress }: TestResultProps) {
 
 function Step({ step, onUseAddress }: { readonly step: TestStep } & Pick<TestResultProps, 'onUseAddress'>) {
   const isFailed = step.outcome === 'failed'
-  const showsTarget = (isFailed || NAMES_TARGET.has(step.step)) && !step.detail.includes(step.target)
+  const showsTarget = (isFailed || STEPS_WITH_ADDRESS.has(step.step)) && !step.detail.includes(step.target)
   return (
     <li className={isFailed ? 'test-step--failed' : ''}>
       <StateDot tone={TONES[step.outcome]} label={STEP_LABELS[step.step]} />
@@ -90,7 +90,7 @@ function Step({ step, onUseAddress }: { readonly step: TestStep } & Pick<TestRes
 }
 
 /** These steps run once per server, so their rows show the address. */
-const NAMES_TARGET: ReadonlySet<TestStep['step']> = new Set(['resolve', 'advertised'])
+const STEPS_WITH_ADDRESS: ReadonlySet<TestStep['step']> = new Set(['resolve', 'advertised'])
 
 /** The address is editable, for example for the local end of a tunnel. */
 function AddressSuggestion({
@@ -137,14 +137,14 @@ function summaryOf(steps: readonly TestStep[]): {
   readonly tone: 'good' | 'notice' | 'bad'
   readonly text: string
 } {
-  const failed = steps.filter(({ outcome }) => outcome === 'failed')
+  const failedSteps = steps.filter(({ outcome }) => outcome === 'failed')
   if (steps.length === 0) return { tone: 'bad', text: 'The test ended without a result.' }
-  if (failed.length === 0) return { tone: 'good', text: 'The cluster is reachable from this machine.' }
+  if (failedSteps.length === 0) return { tone: 'good', text: 'The cluster is reachable from this machine.' }
   if (!steps.some(({ step, outcome }) => step === 'metadata' && outcome !== 'failed')) {
-    const reason = failed.map(({ step }) => FAILURES[step]).find(Boolean)
+    const reason = failedSteps.map(({ step }) => FAILURES[step]).find(Boolean)
     return { tone: 'bad', text: reason ?? 'The cluster is not reachable from this machine.' }
   }
-  const brokerCount = failed.filter(({ step }) => step === 'advertised').length
+  const brokerCount = failedSteps.filter(({ step }) => step === 'advertised').length
   if (brokerCount === 0) return { tone: 'notice', text: 'Connected, but one step failed.' }
   const brokers = brokerCount === 1 ? 'one broker' : `${brokerCount} brokers`
   return { tone: 'bad', text: `Connected, but ${brokers} cannot be reached.` }

@@ -44,18 +44,18 @@ export function PasteField({ onRead }: { readonly onRead: (settings: PastedSetti
 
 function PasteResult({ unused }: { readonly unused: readonly UnusedSetting[] }) {
   // Unused producer and consumer settings are normal, so list only the other unused settings.
-  const listed = unused.filter(({ reason }) => reason !== 'not needed for a connection')
+  const listedSettings = unused.filter(({ reason }) => reason !== 'not needed for a connection')
   return (
     <>
       <StateDot tone="good" label="The form contains the settings of the text." />
-      {listed.length > 0 && (
+      {listedSettings.length > 0 && (
         <ul className="paste-unused" aria-label="Settings that are not used">
-          {listed.slice(0, MAX_LISTED).map(({ name, reason }) => (
+          {listedSettings.slice(0, MAX_LISTED).map(({ name, reason }) => (
             <li key={name}>
               <StateDot tone="notice" label="Not used:" /> <span className="mono">{name}</span>, {reason}
             </li>
           ))}
-          {listed.length > MAX_LISTED && <li>and {listed.length - MAX_LISTED} more</li>}
+          {listedSettings.length > MAX_LISTED && <li>and {listedSettings.length - MAX_LISTED} more</li>}
         </ul>
       )}
     </>

@@ -48,12 +48,14 @@ function memberEvents(spans: readonly MemberSpan[]): readonly GroupEvent[] {
 }
 
 function changeText({ members: before }: MemberSpan, { members }: MemberSpan): string {
-  const joined = clientsText(withoutMembers(members, before))
-  const left = clientsText(withoutMembers(before, members))
+  const joinedClients = clientsText(withoutMembers(members, before))
+  const departedClients = clientsText(withoutMembers(before, members))
   const count = plural(members.length, 'member')
-  if (left === '') return `${joined} joined, ${count}`
-  if (joined === '') return `${left} left, ${count}`
-  return joined === left ? `${joined} restarted, ${count}` : `${joined} replaced ${left}`
+  if (departedClients === '') return `${joinedClients} joined, ${count}`
+  if (joinedClients === '') return `${departedClients} left, ${count}`
+  return joinedClients === departedClients
+    ? `${joinedClients} restarted, ${count}`
+    : `${joinedClients} replaced ${departedClients}`
 }
 
 /** Returns the client ids of the members that are not in `others`. */

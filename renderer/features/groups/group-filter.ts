@@ -19,7 +19,7 @@ const withoutFigures = { needsFigures: false } as const
 const withFigures = { needsFigures: true } as const
 
 /** States during a rebalance, in the classic and in the consumer protocol. */
-const REBALANCING: ReadonlySet<string> = new Set([
+const REBALANCING_STATES: ReadonlySet<string> = new Set([
   'PreparingRebalance',
   'CompletingRebalance',
   'Assigning',
@@ -30,7 +30,7 @@ const LANGUAGE: FilterLanguage<GroupRow, FilterPart<GroupRow>> = {
   textOf: ({ group }) => group.groupId,
   keywords: {
     empty: { test: ({ group }) => group.state === 'Empty' },
-    rebalancing: { test: ({ group }) => REBALANCING.has(group.state) },
+    rebalancing: { test: ({ group }) => REBALANCING_STATES.has(group.state) },
     lagging: { test: ({ summary }) => (summary?.lagRecords ?? 0) > 0, needsFigures: true },
   },
   operators: {

@@ -77,7 +77,7 @@ export interface GroupOffsetText {
   readonly lagUnit: string
 }
 
-const COMMITTED: GroupOffsetText = {
+const CONSUMER_GROUP_TEXT: GroupOffsetText = {
   header: 'Committed',
   hint: 'The offset that the group reads next',
   name: 'committed offset',
@@ -91,7 +91,7 @@ const COMMITTED: GroupOffsetText = {
  * A share group has a start offset in place of a committed offset. Some records after the start offset may already be
  * processed.
  */
-const SHARED: GroupOffsetText = {
+const SHARE_GROUP_TEXT: GroupOffsetText = {
   header: 'Start offset',
   hint: 'All records before this offset are processed; members receive later records in any order',
   name: 'start offset',
@@ -103,7 +103,7 @@ const SHARED: GroupOffsetText = {
 }
 
 export function groupOffsetText(kind: GroupListing['kind']): GroupOffsetText {
-  return kind === 'share' ? SHARED : COMMITTED
+  return kind === 'share' ? SHARE_GROUP_TEXT : CONSUMER_GROUP_TEXT
 }
 
 /** Returns the text with a capital first letter, for a label. */

@@ -35,15 +35,15 @@ export function trendText(
 ): string {
   if (lagRecords === 0) return kind === 'share' ? 'All records are processed' : 'All records are read'
   const read = rates?.readPerSecond ?? null
-  const written = rates?.writtenPerSecond ?? null
+  const writeRate = rates?.writtenPerSecond ?? null
   if (members.length === 0)
-    return written === null || written === 0
+    return writeRate === null || writeRate === 0
       ? 'No members'
-      : `No members, the lag grows by ${formatRate(written)}`
-  if (read === null || written === null || lagRecords === null) return 'Rates appear after two samples'
-  if (read > 0 && lagRecords <= written * COMMIT_INTERVAL_SECONDS) return 'Keeps up'
-  const decrease = read - written
-  if (Math.abs(decrease) <= Math.max(0.1, written * STEADY_RATIO)) return 'The lag is steady'
+      : `No members, the lag grows by ${formatRate(writeRate)}`
+  if (read === null || writeRate === null || lagRecords === null) return 'Rates appear after two samples'
+  if (read > 0 && lagRecords <= writeRate * COMMIT_INTERVAL_SECONDS) return 'Keeps up'
+  const decrease = read - writeRate
+  if (Math.abs(decrease) <= Math.max(0.1, writeRate * STEADY_RATIO)) return 'The lag is steady'
   if (decrease < 0) return `The lag grows by ${formatRate(-decrease)}`
   const seconds = lagRecords / decrease
   return seconds > MAX_ESTIMATE_SECONDS ? 'Catches up slowly' : `Caught up in about ${secondsText(seconds)}`

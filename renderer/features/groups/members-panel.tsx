@@ -37,24 +37,24 @@ export function MembersPanel({ detail, selectedId, onSelect, onPreview }: Member
   const [change, setChange] = useState<GroupChange | null>(null)
   const { readOnlyReason } = useGuardedAction()
   const named = useMemo(() => [...namedMembers(detail.members).values()], [detail.members])
-  const shown = named.slice(0, MAX_MEMBERS)
+  const visibleMembers = named.slice(0, MAX_MEMBERS)
   const clientId = commonClientId(detail.members)
   // The epochs differ only during a rebalance.
   const hasEpochs = detail.members.some(
     ({ modern }) => modern !== null && modern.memberEpoch !== detail.epochs?.groupEpoch,
   )
-  const focusedId = shown.some(({ member }) => member.memberId === selectedId)
+  const focusedId = visibleMembers.some(({ member }) => member.memberId === selectedId)
     ? selectedId
-    : (shown[0]?.member.memberId ?? null)
+    : (visibleMembers[0]?.member.memberId ?? null)
   const onKeyDown = (event: KeyboardEvent<HTMLUListElement>) => {
-    const at = shown.findIndex(({ member }) => member.memberId === focusedId)
-    const next = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: shown.length - 1 }[event.key]
+    const at = visibleMembers.findIndex(({ member }) => member.memberId === focusedId)
+    const next = { ArrowDown: at + 1, ArrowUp: at - 1, Home: 0, End: visibleMembers.length - 1 }[event.key]
     if (event.key === ' ' || event.key === 'Enter') {
       event.preventDefault()
       if (focusedId !== null) onSelect(focusedId)
       onPreview()
     }
-    const member = next === undefined ? undefined : shown[next]?.member
+    const member = next === undefined ? undefined : visibleMembers[next]?.member
     if (next === undefined || member === undefined) return
     event.preventDefault()
     onSelect(member.memberId)
@@ -74,7 +74,7 @@ export function MembersPanel({ detail, selectedId, onSelect, onPreview }: Member
       <MembersWithoutPartitions detail={detail} />
       {detail.members.length === 0 && <p className="members-none">{noMembersText(detail.kind)}</p>}
       <ul ref={list} role="listbox" aria-label="Members" onKeyDown={onKeyDown}>
-        {shown.map(({ member, name }) => (
+        {visibleMembers.map(({ member, name }) => (
           <li
             key={member.memberId}
             role="option"
@@ -136,7 +136,7 @@ interface MemberLinesProps {
 
 function MemberLines({ member, name, detail: { kind, partitions }, hasEpoch }: MemberLinesProps) {
   // In a share group, several members read the same partition, so there is no lag per member.
-  const owned =
+  const ownedPartitions =
     kind === 'share' ? [] : partitions.filter(({ memberIds }) => memberIds.includes(member.memberId))
   const topics = markedTopics(member)
   return (
@@ -157,9 +157,9 @@ function MemberLines({ member, name, detail: { kind, partitions }, hasEpoch }: M
             {memberEpochText(member.modern.memberEpoch)}
           </span>
         )}
-        {owned.length > 0 && (
+        {ownedPartitions.length > 0 && (
           <strong>
-            <RecordCount value={lagOf(owned)} />
+            <RecordCount value={lagOf(ownedPartitions)} />
           </strong>
         )}
       </div>

@@ -143,14 +143,16 @@ const METADATA: Column<Row> = {
     ),
 }
 
-const COMMITTED: readonly Column<Row>[] = columnsOf(groupOffsetText('classic'), false)
-const WITH_METADATA: readonly Column<Row>[] = [...COMMITTED, METADATA]
-const SHARED: readonly Column<Row>[] = columnsOf(groupOffsetText('share'), true)
+const CONSUMER_GROUP_COLUMNS: readonly Column<Row>[] = columnsOf(groupOffsetText('classic'), false)
+const WITH_METADATA: readonly Column<Row>[] = [...CONSUMER_GROUP_COLUMNS, METADATA]
+const SHARE_GROUP_COLUMNS: readonly Column<Row>[] = columnsOf(groupOffsetText('share'), true)
 
 /** Returns the columns for a group. The column Metadata is included only if a client has stored metadata. */
 export function partitionColumns(detail: GroupDetail | undefined): readonly Column<Row>[] {
-  if (detail?.kind === 'share') return SHARED
-  return detail?.partitions.some(({ metadata }) => metadata !== '') === true ? WITH_METADATA : COMMITTED
+  if (detail?.kind === 'share') return SHARE_GROUP_COLUMNS
+  return detail?.partitions.some(({ metadata }) => metadata !== '') === true
+    ? WITH_METADATA
+    : CONSUMER_GROUP_COLUMNS
 }
 
 function PartitionLag({

@@ -63,14 +63,14 @@ function MemberInspector({
   readonly named: NamedMember
   readonly detail: GroupDetail
 }) {
-  const isShared = kind === 'share'
-  const owned = partitions.filter(({ memberIds }) => memberIds.includes(member.memberId))
+  const isShareGroup = kind === 'share'
+  const ownedPartitions = partitions.filter(({ memberIds }) => memberIds.includes(member.memberId))
   return (
     <Inspector title={<MemberName name={name} />}>
       <div className="inspector-body stack">
         <Properties
           items={[
-            [isShared ? 'Lag, shared' : 'Lag', <Count key="lag" value={lagOf(owned)} />],
+            [isShareGroup ? 'Lag, shared' : 'Lag', <Count key="lag" value={lagOf(ownedPartitions)} />],
             ['Client id', <Data key="client">{member.clientId === '' ? 'none' : member.clientId}</Data>],
             ['Host', <Data key="host">{member.host}</Data>],
             [
@@ -80,19 +80,19 @@ function MemberInspector({
                 <CopyButton isSmall text={member.memberId} what="member id" />
               </span>,
             ],
-            ...(isShared ? [] : [staticInstanceProperty(member)]),
+            ...(isShareGroup ? [] : [staticInstanceProperty(member)]),
           ]}
         />
-        {member.modern !== null && <ModernMemberProperties modern={member.modern} isShared={isShared} />}
+        {member.modern !== null && <ModernMemberProperties modern={member.modern} isShared={isShareGroup} />}
         <h3 className="section-title">Assigned partitions</h3>
-        {owned.length === 0 ? (
+        {ownedPartitions.length === 0 ? (
           <p className="group-notice">
-            {isShared
+            {isShareGroup
               ? 'No partitions: the member waits for its assignment, or subscribes to topics that do not exist.'
               : 'No partitions. The group may have more members than partitions.'}
           </p>
         ) : (
-          <LagList partitions={owned} hasTopic />
+          <LagList partitions={ownedPartitions} hasTopic />
         )}
       </div>
     </Inspector>

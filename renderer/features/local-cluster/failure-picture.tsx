@@ -5,9 +5,9 @@ import { cx } from '../../lib/cx.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { plural } from '../../lib/format-number.ts'
 import type { Failure, LaneSpan } from './failure.ts'
-import type { Moment } from './moments.ts'
 import { type PictureRow, pictureRows, SEVERAL_LEADERS } from './picture-rows.ts'
 import { RecordsLine } from './records-line.tsx'
+import type { TimelineEntry } from './timeline.ts'
 
 const LANE_HEIGHT = 6
 const LINE_HEIGHT = 2
@@ -22,14 +22,14 @@ const PART_AFTER = 0.75
 const MIN_GAP_MS = 1_000
 
 /** Minimum distance between two labels, as a fraction of the width. */
-const LABEL_PART = 0.07
+const MIN_LABEL_GAP = 0.07
 
 export interface FailurePictureProps {
   readonly failure: Failure
-  readonly moments: readonly Moment[]
+  readonly timeline: readonly TimelineEntry[]
   /** The id of the highlighted timeline entry, or null. */
-  readonly markedId: number | null
-  readonly onMark: (id: number | null) => void
+  readonly highlightedId: number | null
+  readonly onHighlight: (id: number | null) => void
   readonly nowMs: number
   readonly traffic: Traffic | undefined
 }
@@ -49,7 +49,7 @@ function gapOfFailure(failure: Pick<Failure, 'cause' | 'longestMs'>, nowMs: numb
  * without a leader. The timeline shows the same information as text.
  */
 export function FailurePicture(props: FailurePictureProps) {
-  const { failure, moments, markedId, onMark, nowMs, traffic } = props
+  const { failure, timeline, highlightedId, onHighlight, nowMs, traffic } = props
   const { cause, lanes, openCount } = failure
   const { rows, hiddenCount } = pictureRows(lanes)
   const laneCount = rows.reduce((sum, row) => sum + row.lanes.length, 0)
@@ -58,7 +58,7 @@ export function FailurePicture(props: FailurePictureProps) {
   const fromMs = cause.timeMs - gapMs * PART_BEFORE
   const spanMs = gapMs * (1 + PART_BEFORE + PART_AFTER)
   const partOf = (timeMs: number) => Math.min(1, Math.max(0, (timeMs - fromMs) / spanMs))
-  const lines = moments
+  const lines = timeline
     .filter(({ isMajor, timeMs }) => isMajor && timeMs < fromMs + spanMs)
     .map(({ id, timeMs }) => ({
       id,
@@ -101,10 +101,10 @@ export function FailurePicture(props: FailurePictureProps) {
           {lines.map(({ id, part }) => (
             <i
               key={id}
-              className={cx(id === markedId && 'marked')}
+              className={cx(id === highlightedId && 'marked')}
               style={{ left: `${part * 100}%` }}
-              onPointerEnter={() => onMark(id)}
-              onPointerLeave={() => onMark(null)}
+              onPointerEnter={() => onHighlight(id)}
+              onPointerLeave={() => onHighlight(null)}
             />
           ))}
         </div>
@@ -214,7 +214,8 @@ function offsetText(offsetMs: number, kind: string): string {
 
 /** Leaves out labels that would overlap the previous label. */
 function withoutOverlap<Line extends { readonly part: number }>(lines: readonly Line[]): readonly Line[] {
-  const shown: Line[] = []
-  for (const line of lines) if (line.part - (shown.at(-1)?.part ?? -1) >= LABEL_PART) shown.push(line)
-  return shown
+  const visibleLines: Line[] = []
+  for (const line of lines)
+    if (line.part - (visibleLines.at(-1)?.part ?? -1) >= MIN_LABEL_GAP) visibleLines.push(line)
+  return visibleLines
 }

@@ -8,9 +8,9 @@ import { nowMs } from '../../lib/now.ts'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { type Failure, failureSentence } from './failure.ts'
 import { durationAfter, FailurePicture } from './failure-picture.tsx'
-import { BrokerText, MomentList } from './moment-list.tsx'
-import { momentsOf, type TextWithBrokers } from './moments.ts'
+import { BrokerText, FailureTimeline } from './failure-timeline.tsx'
 import { type NextFailure, nextFailure } from './next-failure.ts'
+import { buildTimeline, type TextWithBrokers } from './timeline.ts'
 import { waitingText } from './traffic-text.ts'
 import { useMinInSync } from './use-min-in-sync.ts'
 import { useTraffic } from './use-traffic.ts'
@@ -19,7 +19,7 @@ import { useTraffic } from './use-traffic.ts'
 const TICK_MS = 250
 
 /** Maximum number of timeline entries. The events tab lists every event. */
-const MAX_MOMENTS = 50
+const MAX_TIMELINE_ENTRIES = 50
 
 export interface FailureViewProps {
   readonly failure: Failure | null
@@ -29,20 +29,20 @@ export interface FailureViewProps {
 
 /** Explains the latest failure: one sentence, a chart of the partitions, and a timeline. */
 export function FailureView({ failure, map, nodes }: FailureViewProps) {
-  const [markedId, setMarkedId] = useState<number | null>(null)
+  const [highlightedId, setHighlightedId] = useState<number | null>(null)
   const now = useNow((failure?.openCount ?? 0) > 0)
   const traffic = useTraffic(failure, failure === null ? 0 : durationAfter(failure, now))
   const minInSync = useMinInSync(map)
-  const next = useMemo(
+  const currentState = useMemo(
     () => (map === undefined || map.topics.length === 0 ? null : nextFailure(map, minInSync)),
     [map, minInSync],
   )
-  const moments = useMemo(() => {
+  const timeline = useMemo(() => {
     const nameOf = (id: number) =>
       nodeName({ id, role: nodes.find((node) => node.id === id)?.role ?? 'broker' })
-    return momentsOf(failure?.events ?? [], nameOf).slice(0, MAX_MOMENTS)
+    return buildTimeline(failure?.events ?? [], nameOf).slice(0, MAX_TIMELINE_ENTRIES)
   }, [failure, nodes])
-  if (failure === null) return <NoFailure next={next} />
+  if (failure === null) return <NoFailure currentState={currentState} />
   return (
     <div className="failure" tabIndex={0} role="group" aria-label="Latest failure">
       <h2>{failureSentence(failure)}</h2>
@@ -52,30 +52,30 @@ export function FailureView({ failure, map, nodes }: FailureViewProps) {
       {failure.lanes.length > 0 && (
         <FailurePicture
           failure={failure}
-          moments={moments}
-          markedId={markedId}
-          onMark={setMarkedId}
+          timeline={timeline}
+          highlightedId={highlightedId}
+          onHighlight={setHighlightedId}
           nowMs={now}
           traffic={traffic}
         />
       )}
-      <MomentList
-        moments={moments}
+      <FailureTimeline
+        timeline={timeline}
         startMs={failure.cause.timeMs}
-        markedId={markedId}
-        onMark={setMarkedId}
-        next={next}
+        highlightedId={highlightedId}
+        onHighlight={setHighlightedId}
+        currentState={currentState}
       />
     </div>
   )
 }
 
-function NoFailure({ next }: { readonly next: NextFailure | null }) {
+function NoFailure({ currentState }: { readonly currentState: NextFailure | null }) {
   return (
     <EmptyState title="No failure recorded">
       Kill or freeze a broker in its menu. This page then shows which partitions lost their leader, and for
       how long.
-      {next !== null && ` ${next.title}. ${next.text}.`}
+      {currentState !== null && ` ${currentState.title}. ${currentState.text}.`}
     </EmptyState>
   )
 }

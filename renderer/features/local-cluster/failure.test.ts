@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
 import type { ClusterChange, ClusterEvent, ClusterMap } from '#contract/cluster-map'
 import { failureSentence, latestFailure, leaderCounts, leadersBefore } from './failure.ts'
-import { momentsOf } from './moments.ts'
 import { nextFailure } from './next-failure.ts'
 import { pictureRows, SEVERAL_LEADERS } from './picture-rows.ts'
+import { buildTimeline } from './timeline.ts'
 
 const START_MS = 1_700_000_000_000
 
@@ -169,36 +169,36 @@ describe('leadersBefore', () => {
   })
 })
 
-describe('momentsOf', () => {
+describe('buildTimeline', () => {
   it('groups the changes of one check, and counts the new leaders by broker', () => {
-    const moments = momentsOf(KILL, nameOf)
-    expect(moments.map(({ title }) => title)).toEqual([
+    const timeline = buildTimeline(KILL, nameOf)
+    expect(timeline.map(({ title }) => title)).toEqual([
       'Broker 3 killed',
       '2 leaders elected',
       '1 leader elected',
     ])
-    expect(moments[1]?.detail.join('')).toBe(
+    expect(timeline[1]?.detail.join('')).toBe(
       '1 on 1 and 1 on 2; the controller fenced 3; the ISR of 1 partition shrank',
     )
   })
 
   it('lists the partitions with the same change together', () => {
     const changes = [elected('orders', 1, 1, 5), elected('orders', 4, 1, 5), elected('clicks', 0, 1, 5)]
-    const [moment] = momentsOf(eventsOf(changes.map((change) => [0, change])), nameOf)
-    expect(moment?.partitionChanges).toEqual([
+    const [entry] = buildTimeline(eventsOf(changes.map((change) => [0, change])), nameOf)
+    expect(entry?.partitionChanges).toEqual([
       { kind: 'leader', from: [3], to: [1], partitions: 'orders-1, 4; clicks-0' },
     ])
   })
 
   it('combines successive ISR changes in the same direction', () => {
-    const moments = momentsOf(
+    const timeline = buildTimeline(
       eventsOf([
         [0, shrunk('orders', 1)],
         [900, shrunk('orders', 2)],
       ]),
       nameOf,
     )
-    expect(moments.map(({ title }) => title)).toEqual(['ISR of 2 partitions shrank'])
+    expect(timeline.map(({ title }) => title)).toEqual(['ISR of 2 partitions shrank'])
   })
 })
 

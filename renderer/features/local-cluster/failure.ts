@@ -50,20 +50,20 @@ export function latestFailure(events: readonly ClusterEvent[], map: ClusterMap |
   const index = events.findLastIndex((_, place) => causeAt(events, place) !== null)
   const cause = causeAt(events, index)
   if (cause === null) return null
-  const later = events.slice(index)
-  const recoveredMs = later.find(({ what }) => isRecovery(what, cause.nodeId))?.timeMs
+  const laterEvents = events.slice(index)
+  const recoveredMs = laterEvents.find(({ what }) => isRecovery(what, cause.nodeId))?.timeMs
   const recoveryEndMs = recoveredMs === undefined ? Number.POSITIVE_INFINITY : recoveredMs + AFTER_RECOVERY_MS
-  const stopMs = later.find((event) => isClusterStop(events, event))?.timeMs ?? Number.POSITIVE_INFINITY
-  const own = later.filter(({ timeMs }) => timeMs <= recoveryEndMs && timeMs < stopMs)
-  const open = recoveredMs === undefined ? leaderlessPartitions(map) : new Map<string, number>()
-  const lanes = lanesOf(own, cause, open)
+  const stopMs = laterEvents.find((event) => isClusterStop(events, event))?.timeMs ?? Number.POSITIVE_INFINITY
+  const failureEvents = laterEvents.filter(({ timeMs }) => timeMs <= recoveryEndMs && timeMs < stopMs)
+  const leaderless = recoveredMs === undefined ? leaderlessPartitions(map) : new Map<string, number>()
+  const lanes = lanesOf(failureEvents, cause, leaderless)
   const isOver = recoveredMs !== undefined
   return {
     cause,
-    events: own,
+    events: failureEvents,
     lanes,
     isOver,
-    openCount: open.size,
+    openCount: leaderless.size,
     longestMs: longestGapMs(lanes, cause.timeMs),
   }
 }
@@ -107,10 +107,10 @@ export function leadersBefore(
 /** Returns the current number of leaders of each broker. A broker that is down leads no partition. */
 export function leaderCounts(map: ClusterMap): ReadonlyMap<number, number> {
   const counts = new Map(map.brokers.map(({ id }) => [id, 0]))
-  const down = downBrokers(map)
+  const downBrokerIds = downBrokers(map)
   for (const { partitions } of map.topics) {
     for (const { leaderId } of partitions) {
-      if (leaderId >= 0 && !down.has(leaderId)) counts.set(leaderId, (counts.get(leaderId) ?? 0) + 1)
+      if (leaderId >= 0 && !downBrokerIds.has(leaderId)) counts.set(leaderId, (counts.get(leaderId) ?? 0) + 1)
     }
   }
   return counts
@@ -161,15 +161,15 @@ function isRecovery(what: ClusterEvent['what'], nodeId: number): boolean {
 
 /** Returns the partitions without a running leader, with the leader id from the metadata (-1 for none). */
 function leaderlessPartitions(map: ClusterMap | undefined): Map<string, number> {
-  const open = new Map<string, number>()
-  if (map === undefined) return open
-  const down = downBrokers(map)
+  const leaderless = new Map<string, number>()
+  if (map === undefined) return leaderless
+  const downBrokerIds = downBrokers(map)
   for (const { name, partitions } of map.topics) {
     for (const { partition, leaderId } of partitions) {
-      if (leaderId < 0 || down.has(leaderId)) open.set(`${name}/${partition}`, leaderId)
+      if (leaderId < 0 || downBrokerIds.has(leaderId)) leaderless.set(`${name}/${partition}`, leaderId)
     }
   }
-  return open
+  return leaderless
 }
 
 function lanesOf(

@@ -41,7 +41,7 @@ export function LocalClusterPage() {
   const status = useLocalCluster()
   const actions = useClusterActions()
   const nodeActions = useNodeActions()
-  const rolling = useRollingRestart(status)
+  const rollingRestart = useRollingRestart(status)
   const { events, map, failure, leaders } = useLatestFailure(
     status?.state === 'running' || status?.state === 'degraded',
   )
@@ -55,7 +55,9 @@ export function LocalClusterPage() {
     return [...brokers, ...controllers]
   }, [status])
   const [dialog, setDialog] = useState<'reset' | 'connect' | 'elect' | 'add' | null>(null)
-  const failed = [actions.start, actions.stop, actions.node, actions.demo].find(({ isError }) => isError)
+  const failedAction = [actions.start, actions.stop, actions.node, actions.demo].find(
+    ({ isError }) => isError,
+  )
   return (
     <Page
       title="Local cluster"
@@ -73,7 +75,7 @@ export function LocalClusterPage() {
           <ClusterButtons
             status={status}
             actions={actions}
-            rollingEntry={rolling.entry}
+            rollingEntry={rollingRestart.entry}
             onConnect={() => setDialog('connect')}
             onAdd={() => setDialog('add')}
             onElect={() => setDialog('elect')}
@@ -82,10 +84,10 @@ export function LocalClusterPage() {
         )
       }
     >
-      {failed !== undefined && (
+      {failedAction !== undefined && (
         <div className="strip strip--bad" role="alert">
-          <span className="fill">{errorMessage(failed.error)}</span>
-          <Button isSmall onClick={failed.reset}>
+          <span className="fill">{errorMessage(failedAction.error)}</span>
+          <Button isSmall onClick={failedAction.reset}>
             Dismiss
           </Button>
         </div>
@@ -131,7 +133,7 @@ export function LocalClusterPage() {
       </div>
       {tail === 'events' && status !== undefined && <ClusterScope status={status} events={events} />}
       {nodeActions.dialog}
-      {rolling.dialog}
+      {rollingRestart.dialog}
       {dialog === 'add' && <AddBrokerDialog onClose={() => setDialog(null)} />}
       {dialog === 'elect' && <ElectDialog onClose={() => setDialog(null)} />}
       {dialog === 'connect' && status !== undefined && (
@@ -271,10 +273,11 @@ function hasNoAddress({ state, bootstrapServers }: LocalClusterStatus): boolean 
 function addBrokerProblem(status: LocalClusterStatus): string | null {
   if (hasNoAddress(status)) return 'The cluster is stopped.'
   const { nodes, state } = status
-  const lost = state === 'degraded' ? lostControllers(nodes).map(({ id }) => id) : []
-  if (lost.length === 1) return `Controller ${lost[0]} is down. Start it to add a broker.`
-  if (lost.length > 1)
-    return `Controllers ${lost.join(', ')} are down. A broker can start only while a majority of the controllers is running.`
+  const downControllerIds = state === 'degraded' ? lostControllers(nodes).map(({ id }) => id) : []
+  if (downControllerIds.length === 1)
+    return `Controller ${downControllerIds[0]} is down. Start it to add a broker.`
+  if (downControllerIds.length > 1)
+    return `Controllers ${downControllerIds.join(', ')} are down. A broker can start only while a majority of the controllers is running.`
   const isFull = nodesByRole(nodes).brokers.length >= MAX_LOCAL_BROKERS
   return isFull ? `The cluster has the maximum of ${MAX_LOCAL_BROKERS} brokers.` : null
 }

@@ -43,14 +43,14 @@ export function LogTail({ nodes }: { readonly nodes: readonly LogNode[] }) {
   const [level, setLevel] = useState<Level>('info')
   const [text, setText] = useState('')
   const [follows, setFollows] = useState(true)
-  const open = useCallback(
+  const openStream = useCallback(
     (signal: AbortSignal) =>
       client.localCluster.logs(node === 'all' ? {} : { nodeId: Number(node) }, { signal }),
     [client, node],
   )
-  const { items, state, clear } = useStream(open, { capacity: MAX_LINES, reopens: true })
+  const { items, state, clear } = useStream(openStream, { capacity: MAX_LINES, reopens: true })
   const roles = useMemo(() => new Map(nodes.map(({ id, role }) => [id, role])), [nodes])
-  const shown = useMemo(() => filterLines(items, level, text), [items, level, text])
+  const visibleLines = useMemo(() => filterLines(items, level, text), [items, level, text])
   return (
     <section className="log" aria-label="Log">
       <div className="page-toolbar log-bar">
@@ -77,13 +77,13 @@ export function LogTail({ nodes }: { readonly nodes: readonly LogNode[] }) {
           Clear
         </Button>
       </div>
-      {shown.length === 0 ? (
+      {visibleLines.length === 0 ? (
         <EmptyState title={items.length === 0 ? 'Nothing logged yet' : 'No line matches this filter'} />
       ) : (
         <VirtualList
           label="Log lines"
           className="log-lines"
-          items={shown}
+          items={visibleLines}
           rowHeight={LINE_HEIGHT}
           keyOf={lineKey}
           follows={follows}
@@ -105,7 +105,7 @@ export function LogTail({ nodes }: { readonly nodes: readonly LogNode[] }) {
       )}
       <StatusScope>
         <span>
-          {formatInteger(shown.length)} of {formatInteger(items.length)} log lines
+          {formatInteger(visibleLines.length)} of {formatInteger(items.length)} log lines
         </span>
         {state === 'failed' && <span>The log failed to load; retrying</span>}
       </StatusScope>

@@ -21,11 +21,11 @@ interface Effect {
 
 /** Describes what happens if one more broker stops. `minInSyncOf` returns `min.insync.replicas` of a topic. */
 export function nextFailure(map: ClusterMap, minInSyncOf: (topic: string) => number): NextFailure {
-  const down = downBrokers(map)
+  const downBrokerIds = downBrokers(map)
   const all = map.topics.flatMap((topic) =>
     topic.partitions.map(({ replicas, inSync }) => ({
       replicas,
-      inSync: inSync.filter((id) => !down.has(id)),
+      inSync: inSync.filter((id) => !downBrokerIds.has(id)),
       minInSync: minInSyncOf(topic.name),
     })),
   )
@@ -36,7 +36,7 @@ export function nextFailure(map: ClusterMap, minInSyncOf: (topic: string) => num
   const tone = missingCount === 0 ? 'good' : 'notice'
   const title = replicasText(missingCount, partitions.length)
   const effects = map.brokers
-    .filter(({ id }) => !down.has(id))
+    .filter(({ id }) => !downBrokerIds.has(id))
     .map(({ id: brokerId }): Effect => {
       const affected = partitions.filter(({ inSync }) => inSync.includes(brokerId))
       const blocked = affected.filter(

@@ -67,10 +67,10 @@ export interface StartButton {
 export function startButton({ state, nodes }: ShownCluster): StartButton | null {
   if (!canBeStarted({ state, nodes })) return null
   if (state !== 'degraded') return { label: 'Start cluster', node: null }
-  const down = nodes.filter((node) => node.state !== 'running')
-  const [first] = down
-  if (first === undefined || down.length > 1)
-    return { label: `Start ${plural(down.length, 'node')}`, node: null }
+  const downNodes = nodes.filter((node) => node.state !== 'running')
+  const [first] = downNodes
+  if (first === undefined || downNodes.length > 1)
+    return { label: `Start ${plural(downNodes.length, 'node')}`, node: null }
   const action = first.state === 'frozen' ? 'unfreeze' : 'start'
   const verb = action === 'start' ? 'Start' : 'Unfreeze'
   return { label: `${verb} ${nodeName(first).toLowerCase()}`, node: { nodeId: first.id, action } }

@@ -24,8 +24,8 @@ export function pictureRows(lanes: readonly Lane[]): PictureRows {
   const internal = lanes.filter(({ topic }) => isInternalTopic(topic))
   const isFolded = lanes.length > MAX_LANES && internal.length > 0
   const separate = isFolded ? lanes.filter(({ topic }) => !isInternalTopic(topic)) : lanes
-  const shown = separate.slice(0, MAX_LANES)
-  const rows: PictureRow[] = [...Map.groupBy(shown, ({ topic }) => topic)].map(([label, own]) => ({
+  const visibleLanes = separate.slice(0, MAX_LANES)
+  const rows: PictureRow[] = [...Map.groupBy(visibleLanes, ({ topic }) => topic)].map(([label, own]) => ({
     label,
     partitions: partitionsText(own),
     lanes: own.map(({ spans }) => spans),
@@ -34,7 +34,7 @@ export function pictureRows(lanes: readonly Lane[]): PictureRows {
     const partitions = plural(internal.length, 'partition')
     rows.push({ label: 'internal topics', partitions, lanes: [mergeLanes(internal)] })
   }
-  return { rows, hiddenCount: separate.length - shown.length }
+  return { rows, hiddenCount: separate.length - visibleLanes.length }
 }
 
 /** Maximum number of partition numbers in a label. */

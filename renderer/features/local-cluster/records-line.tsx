@@ -22,11 +22,11 @@ export function RecordsLine({ traffic, causeMs, partOf }: RecordsLineProps) {
   const points = recordCounts
     .map((count, index) => ({ count, part: partOf(causeMs - BEFORE_MS + (index + 0.5) * stepMs) }))
     .filter(({ part }) => part > 0 && part < 1)
-  const most = Math.max(1, ...points.map(({ count }) => count ?? 0))
+  const maxCount = Math.max(1, ...points.map(({ count }) => count ?? 0))
   let path = ''
   let isGap = true
   for (const { count, part } of points) {
-    if (count !== null) path += `${isGap ? 'M' : 'L'}${(part * WIDTH).toFixed(1)} ${yOf(count / most)}`
+    if (count !== null) path += `${isGap ? 'M' : 'L'}${(part * WIDTH).toFixed(1)} ${yOf(count / maxCount)}`
     isGap = count === null
   }
   if (path === '') return null

@@ -9,11 +9,11 @@ import { latestFailure, leaderCounts, leadersBefore } from './failure.ts'
 /** Returns the events of the local cluster, its latest failure, and the number of leaders before and after it. */
 export function useLatestFailure(isRunning: boolean) {
   const client = useClient()
-  const open = useCallback(
+  const openStream = useCallback(
     (signal: AbortSignal) => client.brokers.events({ connectionId: LOCAL_CONNECTION_ID }, { signal }),
     [client],
   )
-  const { items: events } = useStream(open, { capacity: MAX_KEPT_EVENTS, reopens: true })
+  const { items: events } = useStream(openStream, { capacity: MAX_KEPT_EVENTS, reopens: true })
   const { latest } = useClusterMap(LOCAL_CONNECTION_ID)
   const map = isRunning ? latest : undefined // after a stop, the map has the last state
   const failure = useMemo(() => latestFailure(events, map), [events, map])

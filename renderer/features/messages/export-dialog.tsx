@@ -90,8 +90,8 @@ export function ExportDialog({ scan, isFiltered, recordCount, onClose }: ExportD
 /** Undefined until the job is known. */
 function useJob(jobId: string | undefined): Job | undefined {
   const client = useClient()
-  const open = useCallback((signal: AbortSignal) => client.jobs.watch({}, { signal }), [client])
-  const { latest } = useStream(open, { capacity: 1, reopens: true })
+  const openStream = useCallback((signal: AbortSignal) => client.jobs.watch({}, { signal }), [client])
+  const { latest } = useStream(openStream, { capacity: 1, reopens: true })
   return latest?.find(({ id }) => id === jobId)
 }
 

@@ -33,13 +33,17 @@ export function NoRecords(props: NoRecordsProps) {
   const failed = failedPartitions(model)
   if (props.isFiltered) return <NoMatch {...props} failedCount={failed.length} />
   if (failed.length > 0) {
-    const isNothing = model.partitions.every(({ error }) => error !== null)
+    const haveAllPartitionsFailed = model.partitions.every(({ error }) => error !== null)
     return (
       <EmptyState
-        title={isNothing ? 'No partition could be read' : 'No records in the partitions that could be read'}
+        title={
+          haveAllPartitionsFailed
+            ? 'No partition could be read'
+            : 'No records in the partitions that could be read'
+        }
         action={<Button onClick={onRetry}>Try again</Button>}
       >
-        {isNothing ? `${topic} may have records.` : 'The other partitions may have records.'}
+        {haveAllPartitionsFailed ? `${topic} may have records.` : 'The other partitions may have records.'}
       </EmptyState>
     )
   }

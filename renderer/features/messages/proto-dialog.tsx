@@ -86,9 +86,10 @@ export function ProtoDialog({ part, format, onChange, onClose }: ProtoDialogProp
           accept=".proto"
           aria-label="Protobuf files"
           onChange={({ currentTarget }) => {
-            const chosen = [...(currentTarget.files ?? [])]
+            const selectedFiles = [...(currentTarget.files ?? [])]
             currentTarget.value = '' // the same file can be chosen again
-            if (chosen.length > 0) add(chosen).catch(() => setFileProblem('A file could not be read.'))
+            if (selectedFiles.length > 0)
+              add(selectedFiles).catch(() => setFileProblem('A file could not be read.'))
           }}
         />
         {message !== null && (

@@ -35,10 +35,10 @@ export function RecordGrid(props: RecordGridProps) {
   const isLive = scan.input?.from.type === 'live'
   const isBusy = state === 'running' || state === 'idle'
   const hasFailed = state === 'failed'
-  const shown = scan.staleRows.length > 0 && (isBusy || hasFailed) ? scan.staleRows : model.rows
+  const visibleRows = scan.staleRows.length > 0 && (isBusy || hasFailed) ? scan.staleRows : model.rows
   // Dims the previous results while the filter is invalid.
   const isInvalid = hasFailed && scan.error?.code === 'invalid-input'
-  const held = useHeldRows(shown, { isLive, total: model.matchedRecords })
+  const held = useHeldRows(visibleRows, { isLive, total: model.matchedRecords })
   const { hold, release } = held
   const { rows, justSent } = useJustSent(held.rows, props)
   const storedKey = useStoredRecord(rows, props)

@@ -51,7 +51,7 @@ export function isFiltered({ conditions, predicate }: MessagesView): boolean {
 }
 
 /** A text parameter. If the text is a number or a boolean, the router has already parsed it, so convert it back. */
-const linkText = z
+const stringParam = z
   .union([z.string(), z.number().transform(String), z.boolean().transform(String)])
   .optional()
   .catch(undefined)
@@ -59,9 +59,9 @@ const linkText = z
 /** The parameters of a link to the messages of a topic. */
 export const MessagesLink = z.object({
   /** The start of the range as typed, such as `offset 1200`. */
-  since: linkText,
+  since: stringParam,
   /** Partitions, such as `3,7-12`. */
-  parts: linkText,
+  parts: stringParam,
 })
 export type MessagesLink = z.output<typeof MessagesLink>
 

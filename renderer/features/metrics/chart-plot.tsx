@@ -39,7 +39,7 @@ export function ChartPlot({ chart, board, data, rule }: ChartPlotProps) {
         data={{ timesMs: data.timesMs, series }}
         colors={series.map(({ color }) => color)}
         gapMs={Number.POSITIVE_INFINITY}
-        row={{
+        stackedAxis={{
           bottom: hasNegative ? bottom : 0,
           top,
           format: (value) => (value === 0 ? '0' : formatValue(value, unit)),

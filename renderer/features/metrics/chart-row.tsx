@@ -18,7 +18,7 @@ interface ChartRowProps {
   readonly crosshair: CrosshairStore
 }
 
-const COMBINED = { sum: 'total', max: 'highest', min: 'lowest' } as const
+const AGGREGATE_LABELS = { sum: 'total', max: 'highest', min: 'lowest' } as const
 
 /** One chart: its name, current value and meaning on the left, and its lines on the right. */
 export function ChartRow({ chart, board, crosshair }: ChartRowProps) {
@@ -39,7 +39,7 @@ export function ChartRow({ chart, board, crosshair }: ChartRowProps) {
   const hasLines = data !== undefined && data.series.length > 0
   const note =
     first?.label ??
-    (first?.by !== 'none' && hasLines && data.series.length > 1 ? COMBINED[definition.combine] : '')
+    (first?.by !== 'none' && hasLines && data.series.length > 1 ? AGGREGATE_LABELS[definition.combine] : '')
   return (
     <section className="metric-row" aria-label={titleOf(chart)} aria-busy={isLoading || isPlaceholderData}>
       <div className="metric-about">

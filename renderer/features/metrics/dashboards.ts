@@ -42,13 +42,13 @@ function chart(metric: MetricId, by: MetricQuery['by'], text: string): Chart {
   }
 }
 
-function problem(metric: MetricId, text: string): Chart {
+function problemChart(metric: MetricId, text: string): Chart {
   return { ...chart(metric, 'none', text), isProblem: true }
 }
 
 type Line = readonly [MetricId, string]
 
-function several(title: string, lines: readonly [Line, ...Line[]], text: string): Chart {
+function multiMetricChart(title: string, lines: readonly [Line, ...Line[]], text: string): Chart {
   return {
     ...chart(lines[0][0], 'none', text),
     id: lines.map(([metric]) => metric).join('+'),
@@ -73,7 +73,7 @@ export function titleOf({ title, item }: Chart): string {
   return item === '' ? title : `${title}: ${item}`
 }
 
-const underReplicated = problem(
+const underReplicated = problemChart(
   'under_replicated_partitions',
   'Partitions with a replica that is missing or behind. Healthy at 0.',
 )
@@ -82,7 +82,7 @@ const handlerIdle = chart(
   'node',
   'Time in which the request threads have no work. Healthy above 30 %.',
 )
-const requestTime = several(
+const requestTime = multiMetricChart(
   'Request time',
   [
     ['request_time_p99', 'p99'],
@@ -105,7 +105,7 @@ export const DASHBOARDS: readonly Dashboard[] = [
       underReplicated,
       handlerIdle,
       withItem(requestTime, 'Produce'),
-      several(
+      multiMetricChart(
         'Bytes in and out',
         [
           ['bytes_in', 'in'],
@@ -129,7 +129,7 @@ export const DASHBOARDS: readonly Dashboard[] = [
       chart('broker_size', 'node', 'All replicas of each broker. Healthy if retention stops the growth.'),
       chart('disk_used', 'node', 'The disks of the log directories. Healthy below 85 %.'),
       chart('connections', 'node', 'Open connections of clients and other nodes. Healthy while steady.'),
-      problem('failed_logins', 'Clients with wrong credentials. Healthy at 0.'),
+      problemChart('failed_logins', 'Clients with wrong credentials. Healthy at 0.'),
     ],
   },
   {
@@ -143,11 +143,7 @@ export const DASHBOARDS: readonly Dashboard[] = [
         'item',
         'Compressed batches from producers. Healthy if it follows the records.',
       ),
-      chart(
-        'topic_bytes_out',
-        'item',
-        'Batches sent to consumers. Healthy near bytes in, once for each group.',
-      ),
+      chart('topic_bytes_out', 'item', 'Batches sent to consumers. Healthy near bytes in × consumer groups.'),
       chart('topic_size', 'item', 'All replicas on disk. Healthy if retention stops the growth.'),
       chart('partitions', 'none', 'Partitions of all topics. Healthy without unexpected growth.'),
     ],
@@ -175,7 +171,7 @@ export const DASHBOARDS: readonly Dashboard[] = [
     filter: { label: 'API', metric: 'requests', initial: 'Produce' },
     charts: [
       chart('requests', 'node', 'Requests that each node has served. Healthy if it follows the traffic.'),
-      several(
+      multiMetricChart(
         'Request time',
         [
           ['request_time_p99', 'p99'],
@@ -185,7 +181,7 @@ export const DASHBOARDS: readonly Dashboard[] = [
         ],
         requestTime.text,
       ),
-      several(
+      multiMetricChart(
         'Time by step, p99',
         [
           ['request_queue_time', 'queue'],
@@ -205,9 +201,12 @@ export const DASHBOARDS: readonly Dashboard[] = [
     label: 'Replication',
     charts: [
       underReplicated,
-      problem('under_min_isr', 'Partitions that reject producers with acks=all. Healthy at 0.'),
-      problem('offline_partitions', 'Partitions that clients cannot use: they have no leader. Healthy at 0.'),
-      several(
+      problemChart('under_min_isr', 'Partitions that reject producers with acks=all. Healthy at 0.'),
+      problemChart(
+        'offline_partitions',
+        'Partitions that clients cannot use: they have no leader. Healthy at 0.',
+      ),
+      multiMetricChart(
         'ISR changes',
         [
           ['isr_shrinks', 'shrinks'],
@@ -226,7 +225,7 @@ export const DASHBOARDS: readonly Dashboard[] = [
     label: 'Quorum',
     charts: [
       chart('active_controllers', 'none', 'Controllers that can change the metadata. Healthy at exactly 1.'),
-      several(
+      multiMetricChart(
         'Brokers',
         [
           ['brokers', 'online'],
@@ -250,13 +249,13 @@ export const DASHBOARDS: readonly Dashboard[] = [
     charts: [
       withItem(chart('requests', 'none', 'Commits and aborts. Healthy if it follows the traffic.'), 'EndTxn'),
       withItem(requestTime, 'EndTxn'),
-      problem('late_transactions', 'A hanging transaction blocks read_committed. Healthy at 0.'),
+      problemChart('late_transactions', 'A hanging transaction blocks read_committed. Healthy at 0.'),
       chart(
         'verification_time',
         'node',
         'A leader asks the coordinator about a transaction. Healthy while steady.',
       ),
-      problem('verification_failures', 'Batches that the coordinator did not confirm. Healthy at 0.'),
+      problemChart('verification_failures', 'Batches that the coordinator did not confirm. Healthy at 0.'),
       chart('producer_ids', 'node', 'Producers that the partitions track. Healthy while it does not grow.'),
     ],
   },
@@ -265,8 +264,8 @@ export const DASHBOARDS: readonly Dashboard[] = [
     label: 'Runtime',
     hasNodeFilter: true,
     charts: [
-      chart('heap_used', 'node', 'Memory of objects. Healthy if it falls after each garbage collection.'),
-      chart('gc_time', 'node', 'Time that a node spends to free memory. Healthy below 5 %.'),
+      chart('heap_used', 'node', 'Heap memory in use. Healthy if it falls after each garbage collection.'),
+      chart('gc_time', 'node', 'Time spent in garbage collection. Healthy below 5 %.'),
       chart('non_heap_used', 'node', 'Code in a JVM, buffers in the local cluster. Healthy while steady.'),
       chart('network_idle', 'node', 'Time in which the network threads have no work. Healthy above 30 %.'),
       chart('flush_time', 'node', 'Time to sync a log to the disk. Healthy below 100 ms.'),
@@ -281,8 +280,8 @@ export const DASHBOARDS: readonly Dashboard[] = [
 
 /** Returns null if the chart does not exist in this version. */
 export function pinnedChart({ chart: id, item }: PinnedChart): Chart | null {
-  const known = DASHBOARDS.flatMap(({ charts }) => charts).find((one) => one.id === id)
-  if (known !== undefined) return withItem(known, item)
+  const builtInChart = DASHBOARDS.flatMap(({ charts }) => charts).find((one) => one.id === id)
+  if (builtInChart !== undefined) return withItem(builtInChart, item)
   const definition = metricDefinitionOf(id)
   return (
     definition && {

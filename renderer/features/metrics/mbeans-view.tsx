@@ -17,7 +17,7 @@ import { LoadingLines } from './loading-lines.tsx'
 import { MBeanTree } from './mbean-tree.tsx'
 import { useMetricsQuery } from './queries.ts'
 
-const Browsing = z.object({
+const BrowserState = z.object({
   node: z.string(),
   text: z.string(),
   toggled: z.array(z.string()),
@@ -46,10 +46,10 @@ export function MBeansView({ board }: { readonly board: Board }) {
 }
 
 function Browser({ nodes, board }: { readonly nodes: readonly string[]; readonly board: Board }) {
-  const [state, setState] = usePageState<z.infer<typeof Browsing>>(
+  const [state, setState] = usePageState<z.infer<typeof BrowserState>>(
     'mbeans',
     { node: '', text: '', toggled: [], selected: null },
-    (stored) => Browsing.safeParse(stored).data ?? null,
+    (stored) => BrowserState.safeParse(stored).data ?? null,
   )
   const node = nodes.includes(state.node) ? state.node : (nodes[0] ?? '')
   const [text] = useDebouncedValue(state.text.trim().slice(0, 1_000), SEARCH_DELAY_MS)

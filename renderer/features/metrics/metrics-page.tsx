@@ -61,7 +61,7 @@ export function MetricsPage() {
   }
   const dashboard = DASHBOARDS.find(({ id }) => id === view)
   const firingCount = board.rules.filter(({ state }) => state === 'firing').length
-  const failed = status?.endpoints.filter(({ problem }) => problem !== null) ?? []
+  const failedEndpoints = status?.endpoints.filter(({ problem }) => problem !== null) ?? []
   const tabs = VIEWS.map((tab) =>
     tab.value === 'alerts' && firingCount > 0 ? { ...tab, count: firingCount } : tab,
   )
@@ -98,9 +98,9 @@ export function MetricsPage() {
       {status?.storageProblem && (
         <Notice text={`Samples are not saved, but alerts still work. ${status.storageProblem}`} />
       )}
-      {failed.length > 0 && (
+      {failedEndpoints.length > 0 && (
         <Notice
-          text={`No metrics from ${failed.map(({ node }) => nodeLabel(node)).join(', ')}. ${failed[0]?.problem}`}
+          text={`No metrics from ${failedEndpoints.map(({ node }) => nodeLabel(node)).join(', ')}. ${failedEndpoints[0]?.problem}`}
         >
           <Button isSmall onClick={board.editEndpoints}>
             Show addresses

@@ -24,7 +24,7 @@ export function TimeHeader({
   const atMs = pointedMs ?? range.toMs
   const spanMs = range.toMs - range.fromMs
   const ticks = timeTicks(range, timeZone)
-  const left = (timeMs: number) => ({ left: `${percentOf(timeMs, range)}%` })
+  const positionStyle = (timeMs: number) => ({ left: `${percentOf(timeMs, range)}%` })
   const onKeyDown = (event: KeyboardEvent) => {
     const stepMs = Math.max(METRICS_INTERVAL_MS, Math.round(spanMs / 100))
     const move = (toMs = atMs) => crosshair.set(Math.max(range.fromMs, Math.min(range.toMs, toMs)))
@@ -41,7 +41,7 @@ export function TimeHeader({
     event.preventDefault()
     actions[event.key]?.()
   }
-  const pointed = [
+  const crosshairText = [
     formatMoment(atMs, timeZone),
     ...events
       .filter(({ timeMs }) => Math.abs(timeMs - atMs) < spanMs / 200)
@@ -58,23 +58,23 @@ export function TimeHeader({
         role="slider"
         tabIndex={0}
         aria-label="Time of the crosshair"
-        title="Arrow keys move the crosshair, with Shift to the next event. Enter zooms in. Backspace returns to now."
+        title="Arrow keys move the crosshair. Shift+arrow jumps to the next event. Enter zooms in. Backspace returns to now."
         aria-valuemin={range.fromMs}
         aria-valuemax={range.toMs}
         aria-valuenow={atMs}
-        aria-valuetext={pointed}
+        aria-valuetext={crosshairText}
         onKeyDown={onKeyDown}
         onBlur={() => crosshair.set(null)}
       >
         {ticks.ticksMs
           .filter((timeMs) => pointedMs === null || Math.abs(timeMs - atMs) > spanMs / 10)
           .map((timeMs) => (
-            <span key={timeMs} style={left(timeMs)}>
+            <span key={timeMs} style={positionStyle(timeMs)}>
               {ticks.format(timeMs)}
             </span>
           ))}
         {pointedMs !== null && (
-          <b style={{ ...left(atMs), translate: `${-percentOf(atMs, range)}%` }}>{pointed}</b>
+          <b style={{ ...positionStyle(atMs), translate: `${-percentOf(atMs, range)}%` }}>{crosshairText}</b>
         )}
       </div>
     </div>

@@ -36,7 +36,7 @@ export function useChartData(chart: Chart, { range, refreshedAtMs, compareMs }: 
           options,
         )
       const { timesMs, results } = await read(0)
-      const earlier = compareMs === 0 ? [] : (await read(compareMs)).results
+      const comparisonResults = compareMs === 0 ? [] : (await read(compareMs)).results
       const colors = new Map<string, string>()
       const linesOf = (all: typeof results) =>
         all.flatMap(({ lines }, index) =>
@@ -59,7 +59,11 @@ export function useChartData(chart: Chart, { range, refreshedAtMs, compareMs }: 
         timesMs,
         series: [
           ...linesOf(results),
-          ...linesOf(earlier).map((line) => ({ ...line, name: `${line.name}, compared`, isDashed: true })),
+          ...linesOf(comparisonResults).map((line) => ({
+            ...line,
+            name: `${line.name}, compared`,
+            isDashed: true,
+          })),
         ],
         current: results.map(({ current }) => current),
         hiddenCount: results.reduce((sum, { lines, lineCount }) => sum + lineCount - lines.length, 0),

@@ -14,9 +14,9 @@ export interface AddTopicProps {
 /** Adds the partitions of a topic that the group does not read. */
 export function AddTopic({ draft, partitions, onChange }: AddTopicProps) {
   const { data } = useQuery(topicQueries.list(useClient(), useConnectionId()))
-  const shown = new Set(partitions.map(({ topic }) => topic))
+  const plannedTopics = new Set(partitions.map(({ topic }) => topic))
   const options = (data ?? [])
-    .filter(({ name, isInternal }) => !isInternal && !shown.has(name))
+    .filter(({ name, isInternal }) => !isInternal && !plannedTopics.has(name))
     .map(({ name }) => ({ value: name, label: name }))
   return (
     <SelectField

@@ -6,9 +6,9 @@ import type { GroupPoint } from '#contract/history'
  */
 export function catchUpMs(lagRecords: number, points: readonly GroupPoint[]): number | null {
   const read = points.flatMap(({ readPerSecond }) => readPerSecond ?? [])
-  const written = points.flatMap(({ writtenPerSecond }) => writtenPerSecond ?? [])
-  if (read.length === 0 || written.length === 0) return null
-  const writtenPerSecond = written.reduce((sum, rate) => sum + rate, 0) / written.length
+  const writeRates = points.flatMap(({ writtenPerSecond }) => writtenPerSecond ?? [])
+  if (read.length === 0 || writeRates.length === 0) return null
+  const writtenPerSecond = writeRates.reduce((sum, rate) => sum + rate, 0) / writeRates.length
   const spare = Math.max(...read) - writtenPerSecond
   return spare <= 0 ? null : Math.round((lagRecords / spare) * 1_000)
 }

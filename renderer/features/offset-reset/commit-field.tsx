@@ -26,9 +26,9 @@ export function CommitField({ label, text, placeholder, onCommit, unit, width }:
   }, [problem, reportProblem])
   const commit = () => {
     if (typed === null) return
-    const found = onCommit(typed)
-    setProblem(found)
-    if (found === null) setTyped(null)
+    const commitProblem = onCommit(typed)
+    setProblem(commitProblem)
+    if (commitProblem === null) setTyped(null)
   }
   return (
     <span className="reset-field" style={{ '--field-width': `${width}px` } as React.CSSProperties}>

@@ -112,7 +112,7 @@ export function LanesPanel(props: LanesPanelProps) {
     partitionRows,
     focusLane,
   })
-  const committed = visibleRows.flatMap(({ planned, isSelected }) => {
+  const committedTimesMs = visibleRows.flatMap(({ planned, isSelected }) => {
     const lane = lanes.get(keyOf(planned))
     return !isSelected || lane === undefined || planned.committedOffset === null
       ? []
@@ -120,7 +120,9 @@ export function LanesPanel(props: LanesPanelProps) {
   })
   // If some partitions move back and others forward, no single span describes the change.
   const isMixed =
-    flagMs !== null && committed.some((ms) => ms < flagMs) && committed.some((ms) => ms > flagMs)
+    flagMs !== null &&
+    committedTimesMs.some((ms) => ms < flagMs) &&
+    committedTimesMs.some((ms) => ms > flagMs)
   const flagPx = flagMs === null ? null : positionOf(flagMs, axis)
   return (
     <>
@@ -151,7 +153,7 @@ export function LanesPanel(props: LanesPanelProps) {
               axis={axis}
               earliestMs={axisWindow.earliestMs}
               flagMs={flagMs}
-              committedMs={committed.length === 0 || isMixed ? null : Math.min(...committed)}
+              committedMs={committedTimesMs.length === 0 || isMixed ? null : Math.min(...committedTimesMs)}
               isApplied={isApplied}
             />
           </span>

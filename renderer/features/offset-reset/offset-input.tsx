@@ -12,7 +12,7 @@ export interface OffsetInputProps {
 /** The new offset of a partition. Enter applies a typed offset. */
 export function OffsetInput({ label, value, tabIndex, onCommit }: OffsetInputProps) {
   const [typed, setTyped] = useState<string | null>(null)
-  const shown = value === null ? '' : formatInteger(value)
+  const displayText = value === null ? '' : formatInteger(value)
   const commit = () => {
     if (typed === null) return
     const digits = typed.replaceAll(/\D/g, '')
@@ -27,7 +27,7 @@ export function OffsetInput({ label, value, tabIndex, onCommit }: OffsetInputPro
       inputMode="numeric"
       autoComplete="off"
       tabIndex={tabIndex}
-      value={typed ?? shown}
+      value={typed ?? displayText}
       placeholder={typed === null ? '–' : ''}
       onFocus={(event) => event.currentTarget.select()}
       onChange={(event) => setTyped(event.currentTarget.value)}

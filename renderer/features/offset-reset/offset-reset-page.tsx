@@ -29,10 +29,10 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
   const openPage = useOpenPage()
   const [draft, setDraft] = useDraft(groupId)
   const [preview, setPreview] = useState<ResetDraft | null>(null)
-  const shown = preview ?? draft
+  const visibleDraft = preview ?? draft
   const [applied] = useAppliedReset()
   const isApplied = applied !== null
-  const query = useResetPlan(groupId, shown, !isApplied)
+  const query = useResetPlan(groupId, visibleDraft, !isApplied)
   const [fieldProblem, setFieldProblem] = useState<string | null>(null)
   const reset = useReset({ groupId, draft, query, fieldProblem })
   const members = useMembers(groupId) ?? query.plan?.members ?? []
@@ -61,13 +61,13 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
         isNew={planned?.every(({ committedOffset }) => committedOffset === null) ?? false}
       />
       <FieldProblemContext value={setFieldProblem}>
-        <StrategyBar groupId={groupId} draft={shown} isDisabled={isApplied} onChange={change} />
+        <StrategyBar groupId={groupId} draft={visibleDraft} isDisabled={isApplied} onChange={change} />
       </FieldProblemContext>
       {planned !== undefined && (
         <PlanView
           groupId={groupId}
           partitions={planned}
-          draft={shown}
+          draft={visibleDraft}
           isDragging={preview !== null}
           isApplied={isApplied}
           isComplete={isApplied || query.input !== null}

@@ -21,8 +21,8 @@ export function marksOf(lane: Lane, input: MarkInput): LaneMarks {
   const committedMs = timeOfOffset(planned.committedOffset)
   if (!isSelected) return { committedMs, newMs: null, flagMs }
   if (isApplied) return { committedMs, newMs: timeOfOffset(planned.newOffset), flagMs }
-  const own = moved.find((row) => keyOf(row) === keyOf(planned))
-  if (own !== undefined) return { committedMs, newMs: timeOfOffset(own.offset), flagMs }
+  const manualOffset = moved.find((row) => keyOf(row) === keyOf(planned))
+  if (manualOffset !== undefined) return { committedMs, newMs: timeOfOffset(manualOffset.offset), flagMs }
   if (flagMs === null) return { committedMs, newMs: timeOfOffset(planned.newOffset), flagMs }
   const newMs = Math.min(lane.toMs, Math.max(flagMs, lane.startMs ?? lane.toMs))
   return { committedMs, newMs, flagMs }

@@ -21,7 +21,7 @@ const HOUR_MS = 60 * MINUTE_MS
 const MARGIN_BEFORE = 0.35
 
 /** A window is replaced when the marks use less than this fraction of it. */
-const MIN_USED_PART = 0.3
+const MIN_USED_FRACTION = 0.3
 
 /** Shortest window of `fitWindow`. */
 const MIN_SPAN_MS = MINUTE_MS
@@ -65,7 +65,7 @@ export function fitWindow(current: TimeWindow | null, { firstMs, earliestMs, now
     current !== null &&
     current.toMs === nowMs &&
     current.fromMs <= first &&
-    usedMs >= (current.toMs - current.fromMs) * MIN_USED_PART
+    usedMs >= (current.toMs - current.fromMs) * MIN_USED_FRACTION
   if (isUsable) return current
   const fromMs = Math.max(nowMs - usedMs * (1 + MARGIN_BEFORE), Math.min(first, earliestMs) - usedMs * 0.02)
   return { fromMs: Math.floor(fromMs), toMs: nowMs }

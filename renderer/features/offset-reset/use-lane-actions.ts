@@ -138,8 +138,8 @@ function handleLaneKey(input: LaneActionsInput, id: PartitionId, event: Keyboard
   const step = stepOf(event)
   const lane = lanes.get(key)
   const planned = partitions.find((row) => keyOf(row) === key)
-  const own = draft.moved.find((row) => keyOf(row) === key)
-  const offset = own?.offset ?? planned?.newOffset ?? null
+  const manualOffset = draft.moved.find((row) => keyOf(row) === key)
+  const offset = manualOffset?.offset ?? planned?.newOffset ?? null
   if (step === 0 || planned === undefined || offset === null || !isSelected) return
   event.preventDefault()
   if (event.altKey) {

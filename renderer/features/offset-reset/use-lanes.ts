@@ -46,8 +46,8 @@ export interface AxisWindow {
 export function useAxisWindow({ partitions, draft, range, isDragging }: AxisInput): AxisWindow {
   const now = useMinute(isDragging)
   const lanes = useOverview(partitions, now)
-  const known = [...lanes.values()].flatMap(({ startMs }) => (startMs === null ? [] : [startMs]))
-  const earliestMs = known.length === 0 ? now - EMPTY_AXIS_MS : Math.min(now, ...known)
+  const startTimesMs = [...lanes.values()].flatMap(({ startMs }) => (startMs === null ? [] : [startMs]))
+  const earliestMs = startTimesMs.length === 0 ? now - EMPTY_AXIS_MS : Math.min(now, ...startTimesMs)
   const commonMs = timeOf(draft, now)
   const flagMs =
     commonMs === null
@@ -132,12 +132,12 @@ export function useLanes(
   })
   const previous = useRef(NO_LANES)
   const lanes = useMemo(() => {
-    const known = partitions.flatMap((id) => {
+    const availableLanes = partitions.flatMap((id) => {
       const key = keyOf(id)
       const lane = loaded.get(key) ?? previous.current.get(key) ?? overview.get(key)
       return lane === undefined ? [] : [[key, lane] as const]
     })
-    return new Map(known)
+    return new Map(availableLanes)
   }, [partitions, loaded, overview])
   useEffect(() => {
     previous.current = lanes

@@ -46,21 +46,21 @@ export function useResetPlan(groupId: string, draft: ResetDraft, isEnabled: bool
     () => planInput({ connectionId, groupId }, draft, { timeZone, nowMs: nowMs() }),
     [connectionId, groupId, draft, timeZone],
   )
-  const wanted = useMemo(
+  const requestedInput = useMemo(
     () => input ?? { connectionId, groupId, topics: draft.topics, ...NO_CHANGE },
     [input, connectionId, groupId, draft.topics],
   )
-  const settled = useThrottled(wanted, MIN_REQUEST_INTERVAL_MS)
+  const throttledInput = useThrottled(requestedInput, MIN_REQUEST_INTERVAL_MS)
   const { data, error, isPlaceholderData, refetch } = useQuery({
-    ...planQuery(client, settled),
+    ...planQuery(client, throttledInput),
     enabled: isEnabled,
     placeholderData: keepPreviousData,
-    refetchInterval: isSearch(settled.strategy) ? false : PLAN_INTERVAL_MS,
+    refetchInterval: isSearch(throttledInput.strategy) ? false : PLAN_INTERVAL_MS,
   })
   return {
     plan: data,
     error,
-    isOutdated: settled !== wanted || isPlaceholderData,
+    isOutdated: throttledInput !== requestedInput || isPlaceholderData,
     refetch: () => void refetch(),
     input,
   }

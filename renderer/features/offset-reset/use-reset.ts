@@ -178,11 +178,11 @@ interface WaitingReset {
 function useWaiting(groupId: string, onApplied: (result: OffsetsResult) => boolean): WaitingReset {
   const client = useClient()
   const { id: connectionId } = useConnection()
-  const open = useCallback(
+  const openStream = useCallback(
     (signal: AbortSignal) => client.offsets.waiting({ connectionId, groupId }, { signal }),
     [client, connectionId, groupId],
   )
-  const { latest } = useLatest(open)
+  const { latest } = useLatest(openStream)
   const [expected, setExpected] = usePageState<z.infer<typeof Waiting> | null>(
     'reset.waiting',
     null,

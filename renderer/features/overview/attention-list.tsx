@@ -19,12 +19,12 @@ export function AttentionList({ items }: { readonly items: readonly AttentionIte
   const { timeZone } = useSettings().settings
   const [isExpanded, setIsExpanded] = useState(false)
   if (items.length === 0) return null
-  const shown = isExpanded ? items : items.slice(0, SHOWN_ITEMS)
+  const visibleItems = isExpanded ? items : items.slice(0, SHOWN_ITEMS)
   return (
     <section aria-labelledby="attention">
       <h2 id="attention">Needs attention</h2>
       <ul className="attention">
-        {shown.map(({ id, tone, title, reason, since, destination }) => {
+        {visibleItems.map(({ id, tone, title, reason, since, destination }) => {
           const { label, target } = linkOf(destination, connectionId)
           return (
             <li key={id}>
@@ -43,9 +43,9 @@ export function AttentionList({ items }: { readonly items: readonly AttentionIte
           )
         })}
       </ul>
-      {shown.length < items.length && (
+      {visibleItems.length < items.length && (
         <Button variant="quiet" isSmall onClick={() => setIsExpanded(true)}>
-          {items.length - shown.length} more
+          {items.length - visibleItems.length} more
         </Button>
       )}
     </section>

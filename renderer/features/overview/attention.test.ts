@@ -3,7 +3,7 @@ import type { Broker, ClusterSummary } from '#contract/brokers'
 import type { ClusterMap } from '#contract/cluster-map'
 import type { GroupFigures } from '#contract/history'
 import { fakeLocalNode } from '../../testing/fake-local-node.ts'
-import { attentionItems, type ClusterFacts, listOf, partitionsText } from './attention.ts'
+import { attentionItems, type ClusterFacts, joinNames, partitionsText } from './attention.ts'
 
 const broker = (id: number, part: Partial<Broker> = {}): Broker => ({
   id,
@@ -168,13 +168,13 @@ describe('partitionsText', () => {
   })
 })
 
-describe('listOf', () => {
+describe('joinNames', () => {
   it.each([
     [['a'], 'a'],
     [['a', 'b'], 'a and b'],
     [['a', 'b', 'c'], 'a, b and c'],
     [['a', 'b', 'c', 'd'], 'a, b and 2 more'],
   ])('joins %j', (names, text) => {
-    expect(listOf(names)).toBe(text)
+    expect(joinNames(names)).toBe(text)
   })
 })

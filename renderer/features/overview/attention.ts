@@ -84,7 +84,7 @@ function controllerItems({ lostControllers }: ClusterFacts): AttentionItem[] {
     {
       id: 'controllers',
       tone: 'bad',
-      title: ids.length === 1 ? `Controller ${first.id} is down` : `Controllers ${listOf(ids)} are down`,
+      title: ids.length === 1 ? `Controller ${first.id} is down` : `Controllers ${joinNames(ids)} are down`,
       reason: 'Topics cannot be created or changed, and no leaders are elected',
       since: sinceOf(Math.min(...lostControllers.map(({ sinceMs }) => sinceMs))),
       destination: { page: 'localCluster' },
@@ -102,7 +102,7 @@ function leaderlessItems({ summary, map }: ClusterFacts): AttentionItem[] {
       id: 'leaders',
       tone: 'bad',
       title: `${plural(count, 'partition has', 'partitions have')} no leader`,
-      reason: names.length === 0 ? 'Reads and writes fail' : `Reads and writes fail: ${listOf(names)}`,
+      reason: names.length === 0 ? 'Reads and writes fail' : `Reads and writes fail: ${joinNames(names)}`,
       since: sinceOf(openSinceMs ?? null),
       destination: { page: 'partitions' },
     },
@@ -110,8 +110,8 @@ function leaderlessItems({ summary, map }: ClusterFacts): AttentionItem[] {
 }
 
 function brokerItems({ summary, nodes }: ClusterFacts): AttentionItem[] {
-  const down = summary.brokers.filter(({ isFenced }) => isFenced)
-  return down.map(({ id, partitionCount }) => {
+  const fencedBrokers = summary.brokers.filter(({ isFenced }) => isFenced)
+  return fencedBrokers.map(({ id, partitionCount }) => {
     const node = nodes.find((one) => one.id === id)
     return {
       id: `broker-${id}`,
@@ -129,14 +129,16 @@ function brokerItems({ summary, nodes }: ClusterFacts): AttentionItem[] {
 
 /** Replicas that are out of sync although their broker runs. */
 function outOfSyncItems({ summary, map, outOfSyncSinceMs }: ClusterFacts): AttentionItem[] {
-  const up = summary.brokers.filter(({ isFenced, outOfSyncCount }) => !isFenced && outOfSyncCount > 0)
-  const replicaCount = up.reduce((sum, { outOfSyncCount }) => sum + outOfSyncCount, 0)
+  const laggingBrokers = summary.brokers.filter(
+    ({ isFenced, outOfSyncCount }) => !isFenced && outOfSyncCount > 0,
+  )
+  const replicaCount = laggingBrokers.reduce((sum, { outOfSyncCount }) => sum + outOfSyncCount, 0)
   if (replicaCount === 0) return []
-  const upIds = new Set(up.map(({ id }) => id))
+  const upIds = new Set(laggingBrokers.map(({ id }) => id))
   const names = partitionNames(map, ({ replicas, inSync }) =>
     replicas.some((id) => upIds.has(id) && !inSync.includes(id)),
   )
-  const brokers = `${up.length === 1 ? 'on broker' : 'on brokers'} ${listOf([...upIds])}`
+  const brokers = `${laggingBrokers.length === 1 ? 'on broker' : 'on brokers'} ${joinNames([...upIds])}`
   const title =
     names.length === 0
       ? `${plural(replicaCount, 'replica is', 'replicas are')} out of sync`
@@ -146,7 +148,7 @@ function outOfSyncItems({ summary, map, outOfSyncSinceMs }: ClusterFacts): Atten
       id: 'out-of-sync',
       tone: 'notice',
       title,
-      reason: names.length === 0 ? capitalized(brokers) : `${listOf(names)}, ${brokers}`,
+      reason: names.length === 0 ? capitalized(brokers) : `${joinNames(names)}, ${brokers}`,
       since: sinceOf(outOfSyncSinceMs),
       destination: { page: 'partitions' },
     },
@@ -202,7 +204,7 @@ function diskItems(brokers: readonly Broker[]): AttentionItem[] {
   return [...byDisk.values()].map(({ ids, usable, ratio }) => ({
     id: `disk-${ids[0]}`,
     tone: ratio >= DISK_BAD_RATIO ? 'bad' : 'notice',
-    title: `Disk of ${ids.length === 1 ? 'broker' : 'brokers'} ${listOf(ids)} is ${formatPercent(ratio)} full`,
+    title: `Disk of ${ids.length === 1 ? 'broker' : 'brokers'} ${joinNames(ids)} is ${formatPercent(ratio)} full`,
     reason: `${formatBytes(usable)} free`,
     since: null,
     destination: ids.length === 1 ? { page: 'broker', brokerId: ids[0] ?? 0 } : { page: 'brokers' },
@@ -210,8 +212,8 @@ function diskItems(brokers: readonly Broker[]): AttentionItem[] {
 }
 
 function leaderlessPartitions(map: ClusterMap | undefined): string[] {
-  const down = new Set((map?.brokers ?? []).filter(({ isDown }) => isDown).map(({ id }) => id))
-  return partitionNames(map, ({ leaderId }) => leaderId < 0 || down.has(leaderId))
+  const downBrokerIds = new Set((map?.brokers ?? []).filter(({ isDown }) => isDown).map(({ id }) => id))
+  return partitionNames(map, ({ leaderId }) => leaderId < 0 || downBrokerIds.has(leaderId))
 }
 
 type MapPartition = ClusterMap['topics'][number]['partitions'][number]
@@ -241,11 +243,11 @@ export function partitionsText({
 }
 
 /** Joins names: `a, b and c`, or `a, b and 4 more`. */
-export function listOf(names: readonly (string | number)[]): string {
+export function joinNames(names: readonly (string | number)[]): string {
   if (names.length <= 1) return names.join('')
   const isCut = names.length > MAX_NAMES
-  const shown = isCut ? names.slice(0, MAX_NAMES - 1) : names.slice(0, -1)
-  return `${shown.join(', ')} and ${isCut ? `${names.length - shown.length} more` : names.at(-1)}`
+  const leadingNames = isCut ? names.slice(0, MAX_NAMES - 1) : names.slice(0, -1)
+  return `${leadingNames.join(', ')} and ${isCut ? `${names.length - leadingNames.length} more` : names.at(-1)}`
 }
 
 /** Rounds a forecast: `6 m` instead of `6 m 12 s`. */

@@ -153,9 +153,9 @@ interface SeriesSource {
 
 /** Leaves out points without any value. The chart shows longer periods without values as gaps. */
 function seriesOf(points: readonly ClusterPoint[], sources: readonly SeriesSource[]) {
-  const known = points.filter((point) => sources.some(({ valueOf }) => valueOf(point) !== null))
+  const pointsWithValues = points.filter((point) => sources.some(({ valueOf }) => valueOf(point) !== null))
   return {
-    timesMs: known.map(({ timeMs }) => timeMs),
-    series: sources.map(({ name, valueOf }): Series => ({ name, values: known.map(valueOf) })),
+    timesMs: pointsWithValues.map(({ timeMs }) => timeMs),
+    series: sources.map(({ name, valueOf }): Series => ({ name, values: pointsWithValues.map(valueOf) })),
   }
 }

@@ -3,7 +3,7 @@ import type { GroupPoint, MemberSpan } from '#contract/history'
 import type { TimeRange } from '../../ui/charts/time-series.ts'
 
 /** Lag below this fraction of the highest lag counts as no lag. */
-const NO_LAG_PART = 0.05
+const NO_LAG_FRACTION = 0.05
 
 /** Shorter absences are ignored: the members rebalance, or a sample is late. */
 const MIN_AWAY_MS = 30_000
@@ -25,12 +25,12 @@ export interface Absence extends TimeRange {
 
 /** Returns the start of the current lag, or null if the group has no lag. */
 export function lagSince(points: readonly Pick<GroupPoint, 'timeMs' | 'lagRecords'>[]): Since | null {
-  const known = points.flatMap(({ timeMs, lagRecords }) =>
+  const lagPoints = points.flatMap(({ timeMs, lagRecords }) =>
     lagRecords === null ? [] : [{ timeMs, lagRecords }],
   )
-  const limit = Math.max(0, ...known.map(({ lagRecords }) => lagRecords)) * NO_LAG_PART
-  const lastWithoutLag = known.findLastIndex(({ lagRecords }) => lagRecords <= limit)
-  const first = known[lastWithoutLag + 1]
+  const limit = Math.max(0, ...lagPoints.map(({ lagRecords }) => lagRecords)) * NO_LAG_FRACTION
+  const lastWithoutLag = lagPoints.findLastIndex(({ lagRecords }) => lagRecords <= limit)
+  const first = lagPoints[lastWithoutLag + 1]
   return first === undefined ? null : { timeMs: first.timeMs, isOlder: lastWithoutLag < 0 }
 }
 

@@ -5,12 +5,12 @@ import type { ClusterEvent, ClusterMap } from '#contract/cluster-map'
  * replica is still out of sync. Returns null if the change is not in the events.
  */
 export function outOfSyncSince(map: ClusterMap, events: readonly ClusterEvent[]): number | null {
-  const down = new Set(map.brokers.filter(({ isDown }) => isDown).map(({ id }) => id))
+  const downBrokerIds = new Set(map.brokers.filter(({ isDown }) => isDown).map(({ id }) => id))
   const missing = new Set(
     map.topics.flatMap(({ name, partitions }) =>
       partitions.flatMap(({ partition, replicas, inSync }) =>
         replicas
-          .filter((id) => !inSync.includes(id) && !down.has(id))
+          .filter((id) => !inSync.includes(id) && !downBrokerIds.has(id))
           .map((id) => `${name}/${partition}/${id}`),
       ),
     ),

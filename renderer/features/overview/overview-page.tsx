@@ -139,12 +139,12 @@ function useReplicaProblems(summary: ClusterSummary | undefined): {
     (summary.leaderlessCount > 0 ||
       summary.underReplicatedCount > 0 ||
       summary.brokers.some(({ isFenced }) => isFenced))
-  const open = useCallback(
+  const openStream = useCallback(
     (signal: AbortSignal) => client.brokers.events({ connectionId }, { signal }),
     [client, connectionId],
   )
   const { latest } = useClusterMap(connectionId, hasProblem)
-  const { items } = useStream(open, { capacity: MAX_KEPT_EVENTS, isEnabled: hasProblem, reopens: true })
+  const { items } = useStream(openStream, { capacity: MAX_KEPT_EVENTS, isEnabled: hasProblem, reopens: true })
   const map = hasProblem ? latest : undefined
   return { map, outOfSyncSinceMs: map === undefined ? null : outOfSyncSince(map, items) }
 }

@@ -17,13 +17,13 @@ export function Sparkline({ values }: { readonly values: readonly (number | null
 
 /** Returns the SVG path of the line. */
 export function sparklinePath(values: readonly (number | null)[]): string {
-  const most = Math.max(0, ...values.map((value) => value ?? 0))
+  const max = Math.max(0, ...values.map((value) => value ?? 0))
   const step = WIDTH / Math.max(1, values.length - 1)
   let isDrawing = false
   let path = ''
   for (const [index, value] of values.entries()) {
     if (value !== null) {
-      const y = most === 0 ? HEIGHT - 1 : HEIGHT - 1 - (value / most) * (HEIGHT - 2)
+      const y = max === 0 ? HEIGHT - 1 : HEIGHT - 1 - (value / max) * (HEIGHT - 2)
       path += `${isDrawing ? 'L' : 'M'}${round(index * step)} ${round(y)}`
     }
     isDrawing = value !== null

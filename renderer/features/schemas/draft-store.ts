@@ -22,8 +22,8 @@ export interface StoredDraft {
 
 export function useSchemaDraft(connectionId: ConnectionId, subject: string): StoredDraft {
   const key = keyOf(connectionId, subject)
-  const known = useStore(drafts).get(key)
-  const draft = useMemo(() => (known === undefined ? readDraft(key) : known), [known, key])
+  const cachedDraft = useStore(drafts).get(key)
+  const draft = useMemo(() => (cachedDraft === undefined ? readDraft(key) : cachedDraft), [cachedDraft, key])
   const setDraft = useCallback((next: SchemaText) => writeDraft(key, next), [key])
   const discard = useCallback(() => writeDraft(key, null), [key])
   return { draft, setDraft, discard }

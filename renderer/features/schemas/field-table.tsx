@@ -82,16 +82,16 @@ const toneOf = ({ isRemoved, changes }: FieldRow) =>
 export function FieldTable({ subject, from, to }: VersionChangesProps) {
   const client = useClient()
   const connectionId = useConnectionId()
-  const compared = useQuery({
+  const comparison = useQuery({
     ...subjectQueries.compare(client, connectionId, { subject, from, to }),
     placeholderData: (before) => before,
   })
   const rows = useMemo(
     () =>
-      compared.data === undefined
+      comparison.data === undefined
         ? []
-        : fieldRows(compared.data.fields, from === null ? [] : compared.data.changes),
-    [compared.data, from],
+        : fieldRows(comparison.data.fields, from === null ? [] : comparison.data.changes),
+    [comparison.data, from],
   )
   return (
     <DataTable
@@ -101,10 +101,10 @@ export function FieldTable({ subject, from, to }: VersionChangesProps) {
       columns={fieldColumns}
       storageKey="schema-fields"
       rowTone={toneOf}
-      isLoading={compared.isPending}
+      isLoading={comparison.isPending}
       error={
-        compared.isError && compared.data === undefined ? (
-          <Failure what="The fields" error={compared.error} onRetry={() => void compared.refetch()} />
+        comparison.isError && comparison.data === undefined ? (
+          <Failure what="The fields" error={comparison.error} onRetry={() => void comparison.refetch()} />
         ) : undefined
       }
       empty={<EmptyState title="This schema has no fields" />}

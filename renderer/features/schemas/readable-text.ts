@@ -15,13 +15,13 @@ export function readableText(type: SchemaType, text: string): string {
 }
 
 /** A JSON value with its text on one line. Null if the value needs several lines. */
-interface Measured {
+interface MeasuredNode {
   readonly line: string | null
-  readonly parts: readonly { readonly key: string; readonly value: Measured }[]
+  readonly parts: readonly { readonly key: string; readonly value: MeasuredNode }[]
   readonly brackets: readonly [open: string, close: string]
 }
 
-function measure(node: JsonNode): Measured {
+function measure(node: JsonNode): MeasuredNode {
   switch (node.type) {
     case 'object': {
       const parts = node.entries.map(({ keySource, value }) => ({
@@ -46,7 +46,7 @@ function measure(node: JsonNode): Measured {
   }
 }
 
-function lineOf(parts: Measured['parts'], [open, close]: readonly [string, string]): string | null {
+function lineOf(parts: MeasuredNode['parts'], [open, close]: readonly [string, string]): string | null {
   if (parts.length === 0) return open.trim() + close.trim()
   let line = open
   for (const [index, { key, value }] of parts.entries()) {
@@ -56,7 +56,7 @@ function lineOf(parts: Measured['parts'], [open, close]: readonly [string, strin
   return line + close
 }
 
-function write({ line, parts, brackets }: Measured, indent: string, usedLength: number): string {
+function write({ line, parts, brackets }: MeasuredNode, indent: string, usedLength: number): string {
   if (line !== null && (parts.length === 0 || indent.length + usedLength + line.length <= MAX_LINE_LENGTH))
     return line
   const inner = `${indent}  `

@@ -16,8 +16,8 @@ export interface RestoreDialogProps {
 
 /** Registers deleted versions again. */
 export function RestoreDialog({ subject, version, onClose }: RestoreDialogProps) {
-  const known = useQuery(subjectQueries.versions(useClient(), useConnectionId(), subject))
-  const deleted = (known.data ?? [])
+  const versionsQuery = useQuery(subjectQueries.versions(useClient(), useConnectionId(), subject))
+  const deletedVersions = (versionsQuery.data ?? [])
     .filter((one) => one.isDeleted && (version === null || one.version === version))
     .map((one) => one.version)
     .reverse()
@@ -26,14 +26,16 @@ export function RestoreDialog({ subject, version, onClose }: RestoreDialogProps)
     <ChangeDialog
       title={version === null ? 'Restore subject' : `Restore version ${version}`}
       confirmLabel="Restore"
-      changes={deleted.length === 0 ? [] : [{ type: 'restoreSchema', subject, versions: deleted }]}
+      changes={
+        deletedVersions.length === 0 ? [] : [{ type: 'restoreSchema', subject, versions: deletedVersions }]
+      }
       onClose={onClose}
     >
       <p className="secondary">
-        Registers {deleted.length === 1 ? 'the schema' : `${deleted.length} schemas`} of{' '}
+        Registers {deletedVersions.length === 1 ? 'the schema' : `${deletedVersions.length} schemas`} of{' '}
         <span className="mono">{subject}</span> again, with the same ids and new version numbers.
       </p>
-      {known.isError && <StateDot tone="bad" label={errorMessage(known.error)} />}
+      {versionsQuery.isError && <StateDot tone="bad" label={errorMessage(versionsQuery.error)} />}
     </ChangeDialog>
   )
 }

@@ -34,7 +34,7 @@ export interface SchemasToolbarProps {
 export function SchemasToolbar(props: SchemasToolbarProps) {
   const { rows, counts, filter, selected, defaultLevel, actions } = props
   const { readOnlyReason } = useGuardedAction()
-  const chosen = selected.size === 0 ? [] : rows.filter(({ subject }) => selected.has(subject))
+  const selectedRows = selected.size === 0 ? [] : rows.filter(({ subject }) => selected.has(subject))
   return (
     <div className="list-head">
       <div className="list-row schemas-filter">
@@ -46,8 +46,8 @@ export function SchemasToolbar(props: SchemasToolbarProps) {
           onChange={props.onText}
           onLeave={props.onLeave}
         />
-        {chosen.length > 0 ? (
-          <SelectionActions {...props} chosen={chosen} readOnlyReason={readOnlyReason} />
+        {selectedRows.length > 0 ? (
+          <SelectionActions {...props} chosen={selectedRows} readOnlyReason={readOnlyReason} />
         ) : (
           <>
             <TypeFilter value={filter.type} onChange={props.onType} counts={counts} />
@@ -77,9 +77,10 @@ interface SelectionActionsProps extends Pick<SchemasToolbarProps, 'actions' | 'o
 }
 
 function SelectionActions({ chosen, actions, readOnlyReason, onClearSelection }: SelectionActionsProps) {
-  const loaded = chosen.flatMap(({ details }) => details ?? [])
+  const selectedDetails = chosen.flatMap(({ details }) => details ?? [])
   const disabledReason =
-    readOnlyReason ?? (loaded.length < chosen.length ? 'The selected subjects are still loading' : null)
+    readOnlyReason ??
+    (selectedDetails.length < chosen.length ? 'The selected subjects are still loading' : null)
   return (
     <>
       <span className="list-count">{plural(chosen.length, 'subject')} selected</span>
@@ -87,7 +88,7 @@ function SelectionActions({ chosen, actions, readOnlyReason, onClearSelection }:
         variant="quiet"
         isSmall
         disabledReason={disabledReason}
-        onClick={() => actions.askLevel(loaded)}
+        onClick={() => actions.askLevel(selectedDetails)}
       >
         Change compatibility…
       </Button>
@@ -102,7 +103,7 @@ function SelectionActions({ chosen, actions, readOnlyReason, onClearSelection }:
         variant="quiet"
         isSmall
         disabledReason={disabledReason}
-        onClick={() => actions.askDelete(loaded)}
+        onClick={() => actions.askDelete(selectedDetails)}
       >
         Delete…
       </Button>

@@ -130,10 +130,10 @@ interface FieldsProps {
 function Fields({ subject, latest, previous }: FieldsProps) {
   const from = previous?.version ?? null
   const input = { subject, from, to: latest.version }
-  const compared = useQuery(subjectQueries.compare(useClient(), useConnectionId(), input))
-  if (compared.isError) return <p className="secondary">{errorMessage(compared.error)}</p>
-  if (compared.data === undefined) return null
-  const rows = fieldRows(compared.data.fields, from === null ? [] : compared.data.changes)
+  const comparison = useQuery(subjectQueries.compare(useClient(), useConnectionId(), input))
+  if (comparison.isError) return <p className="secondary">{errorMessage(comparison.error)}</p>
+  if (comparison.data === undefined) return null
+  const rows = fieldRows(comparison.data.fields, from === null ? [] : comparison.data.changes)
   return (
     <Section
       title={`Fields of version ${latest.version}`}

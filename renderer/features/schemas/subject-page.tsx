@@ -53,25 +53,31 @@ function OneSubject({ subject }: { readonly subject: string }) {
     if (isPermanent) openPage(routes.schemas(connectionId), { replaces: true })
   })
   const isUnknown = versions.error instanceof AppError && versions.error.code === 'not-found'
-  const known = isUnknown ? NO_VERSIONS : versions.data
+  const loadedVersions = isUnknown ? NO_VERSIONS : versions.data
   const evolution = useEvolution({
     subject,
-    versions: known,
+    versions: loadedVersions,
     level: details?.compatibility,
     isActive: chosenTab === 'evolve' || isUnknown,
   })
   const isNew = isUnknown && evolution !== null
   const tab = isNew ? 'evolve' : chosenTab
-  const isMissing = versions.isError && !isNew && (known === undefined || isUnknown)
+  const isMissing = versions.isError && !isNew && (loadedVersions === undefined || isUnknown)
   const setTab = (next: SchemaTab) => setSearch({ tab: next, version: undefined })
-  const uses = known?.find(({ isDeleted }) => !isDeleted)?.references.length
+  const uses = loadedVersions?.find(({ isDeleted }) => !isDeleted)?.references.length
   return (
     <Page
       title={<MiddleText text={subject} />}
       isTitleData
       summary={
         !isMissing && (
-          <Summary isNew={isNew} versions={known} details={details} evolution={evolution} actions={actions} />
+          <Summary
+            isNew={isNew}
+            versions={loadedVersions}
+            details={details}
+            evolution={evolution}
+            actions={actions}
+          />
         )
       }
       actions={
@@ -83,7 +89,11 @@ function OneSubject({ subject }: { readonly subject: string }) {
               <Button onClick={() => setTab('evolve')}>Evolve</Button>
             )}
             {details !== undefined && !isNew && (
-              <MenuButton position="bottom-end" label="Schema actions" entries={actions.changesOf(details)}>
+              <MenuButton
+                position="bottom-end"
+                label="Schema actions"
+                entries={actions.actionMenuItems(details)}
+              >
                 <IconButton label="Schema actions" icon={<Ellipsis size={16} />} />
               </MenuButton>
             )}
@@ -101,7 +111,7 @@ function OneSubject({ subject }: { readonly subject: string }) {
               isNew
                 ? [{ value: 'evolve', label: 'New schema' }]
                 : [
-                    withCount({ value: 'versions', label: 'Versions' }, known?.length),
+                    withCount({ value: 'versions', label: 'Versions' }, loadedVersions?.length),
                     { value: 'evolve', label: 'Evolve' },
                     withCount(
                       { value: 'references', label: 'References' },
@@ -134,7 +144,7 @@ function OneSubject({ subject }: { readonly subject: string }) {
             {tab === 'versions' && (
               <VersionsTab
                 subject={subject}
-                versions={known}
+                versions={loadedVersions}
                 version={version}
                 onVersion={(next) => setSearch({ version: next })}
                 details={details}
@@ -142,7 +152,12 @@ function OneSubject({ subject }: { readonly subject: string }) {
               />
             )}
             {tab === 'evolve' && (
-              <EvolveTab subject={subject} versions={known} evolution={evolution} usage={usage.data} />
+              <EvolveTab
+                subject={subject}
+                versions={loadedVersions}
+                evolution={evolution}
+                usage={usage.data}
+              />
             )}
             {tab === 'references' && <ReferencesTab usage={usage} />}
             {tab === 'usage' && <UsageTab usage={usage} />}

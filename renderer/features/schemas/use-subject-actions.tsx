@@ -20,7 +20,7 @@ export interface SubjectActions {
   /** The row menu: tab links and subject actions. */
   readonly menuOf: (details: SubjectDetails) => readonly MenuEntry[]
   /** The subject page menu: actions only. */
-  readonly changesOf: (details: SubjectDetails) => readonly MenuEntry[]
+  readonly actionMenuItems: (details: SubjectDetails) => readonly MenuEntry[]
   readonly versionMenuOf: (details: SubjectDetails, version: SchemaVersion) => readonly MenuEntry[]
   readonly askLevel: (subjects: readonly SubjectDetails[]) => void
   readonly askDefaultLevel: (level: CompatibilityLevel) => void
@@ -46,7 +46,7 @@ export function useSubjectActions(onDeleted?: (isPermanent: boolean) => void): S
   })
   const unlessReadOnly = (entries: readonly MenuEntry[]): readonly MenuEntry[] =>
     readOnlyReason === null ? entries : [{ caption: readOnlyReason }]
-  const changesOf: SubjectActions['changesOf'] = (details) => [
+  const actionMenuItems: SubjectActions['actionMenuItems'] = (details) => [
     copyEntry('Copy name', details.subject),
     'divider',
     ...unlessReadOnly([
@@ -71,9 +71,9 @@ export function useSubjectActions(onDeleted?: (isPermanent: boolean) => void): S
       linkTo('versions', 'Compare versions', <GitCompareArrows size={14} />)(details.subject),
       linkTo('evolve', 'Evolve', <PencilLine size={14} />)(details.subject),
       'divider',
-      ...changesOf(details),
+      ...actionMenuItems(details),
     ],
-    changesOf,
+    actionMenuItems,
     versionMenuOf: (details, version) => [
       copyEntry('Copy schema', version.text),
       'divider',

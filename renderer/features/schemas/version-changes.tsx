@@ -17,14 +17,14 @@ export interface VersionChangesProps {
 export function VersionChanges({ subject, from, to }: VersionChangesProps) {
   const client = useClient()
   const connectionId = useConnectionId()
-  const compared = useQuery({
+  const comparison = useQuery({
     ...subjectQueries.compare(client, connectionId, { subject, from, to }),
     enabled: from !== null,
   })
   if (from === null) return <span className="muted">First version</span>
-  if (compared.isError) return <span className="muted truncate">{errorMessage(compared.error)}</span>
-  if (compared.data === undefined) return <Skeleton width={80} height={8} />
-  const words = changesInWords(compared.data.changes)
+  if (comparison.isError) return <span className="muted truncate">{errorMessage(comparison.error)}</span>
+  if (comparison.data === undefined) return <Skeleton width={80} height={8} />
+  const words = changesInWords(comparison.data.changes)
   return (
     <span className="truncate" title={words}>
       {words}

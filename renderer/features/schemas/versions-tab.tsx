@@ -34,7 +34,7 @@ const versionKey = ({ version }: SchemaVersion) => String(version)
 /** The versions of a subject, and the differences between any two of them. */
 export function VersionsTab(props: VersionsTabProps) {
   const { subject, versions = NO_VERSIONS, version, onVersion, actions } = props
-  const chosen = versions.find((one) => one.version === version) ?? versions[0]
+  const selectedVersion = versions.find((one) => one.version === version) ?? versions[0]
   const columns = useMemo(() => versionColumns(subject, versions), [subject, versions])
   return (
     <SplitPane
@@ -54,12 +54,16 @@ export function VersionsTab(props: VersionsTabProps) {
           columns={columns}
           storageKey="schema-versions"
           isLoading={props.versions === undefined}
-          initialActiveKey={chosen === undefined ? null : versionKey(chosen)}
+          initialActiveKey={selectedVersion === undefined ? null : versionKey(selectedVersion)}
           onActiveChange={(row) => row !== null && onVersion(row.version)}
           rowMenu={(row) => (props.details === undefined ? [] : actions.versionMenuOf(props.details, row))}
         />
       }
-      main={chosen !== undefined && <Comparison {...props} versions={versions} chosen={chosen} />}
+      main={
+        selectedVersion !== undefined && (
+          <Comparison {...props} versions={versions} chosen={selectedVersion} />
+        )
+      }
     />
   )
 }
@@ -119,8 +123,9 @@ function Comparison({ subject, versions, chosen, details, actions }: ComparisonP
   // Null compares with the previous version.
   const [since, setSince] = usePageState<number | null>('since', null, asVersion)
   const others = versions.filter((one) => one !== chosen)
-  const earlier = others.find(({ version }) => version === since) ?? versions[versions.indexOf(chosen) + 1]
-  const earlierText = earlier === undefined ? undefined : readableText(earlier.type, earlier.text)
+  const baseVersion =
+    others.find(({ version }) => version === since) ?? versions[versions.indexOf(chosen) + 1]
+  const earlierText = baseVersion === undefined ? undefined : readableText(baseVersion.type, baseVersion.text)
   return (
     <>
       <div className="schema-bar">
@@ -133,10 +138,10 @@ function Comparison({ subject, versions, chosen, details, actions }: ComparisonP
           <SelectField
             ariaLabel="Compare with"
             width={172}
-            value={earlier === undefined ? '' : String(earlier.version)}
+            value={baseVersion === undefined ? '' : String(baseVersion.version)}
             onChange={(next) => setSince(next === '' ? null : Number(next))}
             options={[
-              ...(earlier === undefined ? [{ value: '', label: 'First version' }] : []),
+              ...(baseVersion === undefined ? [{ value: '', label: 'First version' }] : []),
               ...others.map(({ version }) => ({ value: String(version), label: `Since version ${version}` })),
             ]}
           />
@@ -161,7 +166,7 @@ function Comparison({ subject, versions, chosen, details, actions }: ComparisonP
         )}
       </div>
       {view === 'fields' ? (
-        <FieldTable subject={subject} from={earlier?.version ?? null} to={chosen.version} />
+        <FieldTable subject={subject} from={baseVersion?.version ?? null} to={chosen.version} />
       ) : (
         <CodeEditor
           label={`Schema of version ${chosen.version}`}

@@ -27,8 +27,8 @@ export interface ChartModel {
 
 /** Connects the chart with the grid. Both values are labels of points. */
 export interface Crosshair {
-  readonly marked: string | undefined
-  readonly onPoint: (label: string) => void
+  readonly highlightedLabel: string | undefined
+  readonly onPointHover: (label: string) => void
 }
 
 export function numberColumns(columns: readonly SqlColumn[]): SqlColumn[] {

@@ -31,7 +31,7 @@ const INITIAL: QueryState = { draft: null, parameters: {}, scope: null, runIds: 
 const parse = (stored: unknown) => QueryState.safeParse(stored).data ?? null
 
 /** The state for the tab that opens next. Only the router knows the path of this tab. */
-let opening: { readonly name: string; readonly state: Partial<QueryState> } | null = null
+let pendingTab: { readonly name: string; readonly state: Partial<QueryState> } | null = null
 
 const MAX_CLOSED_DRAFTS = 20
 const CLOSED_DRAFTS_KEY = 'sql.closedDrafts'
@@ -72,18 +72,18 @@ export function changeQueryState(path: string, change: Partial<QueryState>): voi
 
 /** Returns a link to a query. With `state`, the link must be opened immediately. */
 export function queryLink(connectionId: string, name: string, state?: Partial<QueryState>): Target {
-  if (state !== undefined) opening = { name, state }
+  if (state !== undefined) pendingTab = { name, state }
   return linkTo(queryRoute, { connectionId, name })
 }
 
 /** Initializes a new tab with the state from its link. A reopened tab gets its unsaved draft back. */
 export function applyOpeningState(path: string, name: string | undefined): void {
-  if (opening !== null && opening.name === name) {
-    changeQueryState(path, opening.state)
-    opening = null
+  if (pendingTab !== null && pendingTab.name === name) {
+    changeQueryState(path, pendingTab.state)
+    pendingTab = null
   } else if (readQueryState(path) === INITIAL) {
-    const closed = readClosedDrafts().find((draft) => draft.path === path)
-    if (closed !== undefined) changeQueryState(path, takeClosedDraft(closed))
+    const closedDraft = readClosedDrafts().find((draft) => draft.path === path)
+    if (closedDraft !== undefined) changeQueryState(path, takeClosedDraft(closedDraft))
   }
 }
 

@@ -26,8 +26,8 @@ export function ResultChart({ hasGrid, ...result }: ChartProps & { readonly hasG
   const grid = useRef<DataTableHandle>(null)
   const [activeIndex, setActiveIndex] = useState<number | null>(null)
   const x = columns.findIndex(({ name }) => name === chart?.axes.x)
-  const marked = rows[activeIndex ?? -1]?.[x] ?? undefined
-  const onPoint = useCallback(
+  const highlightedLabel = rows[activeIndex ?? -1]?.[x] ?? undefined
+  const onPointHover = useCallback(
     (label: string) => grid.current?.activate(String(rows.findIndex((row) => row[x] === label))),
     [rows, x],
   )
@@ -38,15 +38,17 @@ export function ResultChart({ hasGrid, ...result }: ChartProps & { readonly hasG
           {...result}
           ref={grid}
           onActiveChange={setActiveIndex}
-          rowTone={(index) => (marked !== undefined && rows[index]?.[x] === marked ? 'marked' : undefined)}
+          rowTone={(index) =>
+            highlightedLabel !== undefined && rows[index]?.[x] === highlightedLabel ? 'marked' : undefined
+          }
         />
       )}
       <Figure
         columns={columns}
         chart={chart}
         setChosen={setChosen}
-        marked={hasGrid ? marked : undefined}
-        onPoint={onPoint}
+        highlightedLabel={hasGrid ? highlightedLabel : undefined}
+        onPointHover={onPointHover}
       />
     </>
   )

@@ -85,7 +85,7 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
     })
     if (answer === null) return
     await client.sql.produce({ runId, connectionId, topic, ...answer })
-    onDone(`Started a job that produces ${records} to ${topic}. The page Activity shows its result.`)
+    onDone(`Started a job that produces ${records} to ${topic}. The Activity page shows its result.`)
   })
   return (
     <Dialog

@@ -25,9 +25,9 @@ const TOOLTIP = {
   borderRadius: 'var(--radius)',
 }
 const MAX_POINTS_WITH_DOTS = 30
-const MAX_LEVEL_LABELS = 4
+const MAX_HORIZONTAL_LABELS = 4
 const MAX_LABEL_LENGTH = 14
-const SLANTED = { angle: -45, textAnchor: 'end', interval: 0, height: 64 } as const
+const SLANTED_LABELS = { angle: -45, textAnchor: 'end', interval: 0, height: 64 } as const
 const shorten = (label: string) =>
   label.length > MAX_LABEL_LENGTH ? `${label.slice(0, MAX_LABEL_LENGTH - 1)}…` : label
 const compact = new Intl.NumberFormat('en', { notation: 'compact', maximumSignificantDigits: 3 })
@@ -39,15 +39,15 @@ const compact = new Intl.NumberFormat('en', { notation: 'compact', maximumSignif
 export const ResultPlot = memo(function ResultPlot({
   model,
   label,
-  marked,
-  onPoint,
+  highlightedLabel,
+  onPointHover,
 }: Crosshair & {
   readonly model: ChartModel
   readonly label: string
 }) {
   const { points, series, isTime } = model
   const data = useMemo(() => [...points], [points])
-  const markedPoint = points.find((point) => point.label === marked)
+  const markedPoint = points.find((point) => point.label === highlightedLabel)
   const range = { fromMs: points[0]?.atMs ?? 0, toMs: points.at(-1)?.atMs ?? 0 }
   const { ticksMs, format } = timeTicks(range, 'utc')
   return (
@@ -56,7 +56,7 @@ export const ResultPlot = memo(function ResultPlot({
         data={data}
         onMouseMove={({ activeIndex }) => {
           const point = points[Number(activeIndex ?? -1)]
-          if (point !== undefined && point !== markedPoint) onPoint(point.label)
+          if (point !== undefined && point !== markedPoint) onPointHover(point.label)
         }}
         aria-label={label}
         margin={{ top: 8, right: 0, bottom: 0, left: 24 }}
@@ -76,7 +76,7 @@ export const ResultPlot = memo(function ResultPlot({
             {...AXIS}
             dataKey="label"
             tickFormatter={shorten}
-            {...(points.length > MAX_LEVEL_LABELS ? SLANTED : {})}
+            {...(points.length > MAX_HORIZONTAL_LABELS ? SLANTED_LABELS : {})}
           />
         )}
         <YAxis
@@ -107,18 +107,18 @@ export const ResultPlot = memo(function ResultPlot({
         )}
         {series.map((name, index) => {
           const color = series.length === 1 ? 'var(--accent)' : `var(--cat-${index})`
-          const shared = { name, dataKey: `values.${index}`, fill: color, isAnimationActive: false }
+          const seriesProps = { name, dataKey: `values.${index}`, fill: color, isAnimationActive: false }
           return isTime ? (
             <Line
               key={name}
-              {...shared}
+              {...seriesProps}
               connectNulls
               stroke={color}
               strokeWidth={1.5}
               dot={points.length <= MAX_POINTS_WITH_DOTS && { r: 1.5 }}
             />
           ) : (
-            <Bar key={name} {...shared} maxBarSize={48} />
+            <Bar key={name} {...seriesProps} maxBarSize={48} />
           )
         })}
       </ComposedChart>

@@ -24,7 +24,7 @@ export function isLarge(scans: Scans): boolean {
 
 export function scanText(scans: Scans): { readonly title: string; readonly detail: string } {
   const sizeBytes = sum(scans, (scan) => scan.sizeBytes)
-  const skipped = sum(scans, (scan) => scan.skippedCount)
+  const skippedCount = sum(scans, (scan) => scan.skippedCount)
   return {
     title: `${plural(
       sum(scans, (scan) => scan.recordCount),
@@ -33,7 +33,7 @@ export function scanText(scans: Scans): { readonly title: string; readonly detai
     detail: `${plural(
       sum(scans, (scan) => scan.partitionCount),
       'partition',
-    )} of ${scans.map(({ topic }) => topic).join(', ')}${skipped > 0 ? `; skips ${plural(skipped, 'record')}` : ''}`,
+    )} of ${scans.map(({ topic }) => topic).join(', ')}${skippedCount > 0 ? `; skips ${plural(skippedCount, 'record')}` : ''}`,
   }
 }
 

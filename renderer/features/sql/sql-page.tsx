@@ -62,8 +62,8 @@ function QueryTab({ path, name }: { readonly path: string; readonly name: string
     )
   const onInsert = useCallbackRef((inserted: string) => editor.current?.insert(inserted))
   const onQuery = useCallbackRef((query: string) => {
-    const isEnded = (sqlTokens(text).at(-1)?.text ?? ';') === ';'
-    const next = `${text.trimEnd()}${isEnded ? '' : '\n;'}\n\n${query}`.trimStart()
+    const endsWithSemicolon = (sqlTokens(text).at(-1)?.text ?? ';') === ';'
+    const next = `${text.trimEnd()}${endsWithSemicolon ? '' : '\n;'}\n\n${query}`.trimStart()
     changeQueryState(path, { draft: next })
     setAppended({ offset: next.length })
     run.start(sqlStatements(next).slice(-1))

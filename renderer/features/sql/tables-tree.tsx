@@ -35,12 +35,14 @@ export function TablesTree({ filter, onInsert, onQuery }: TableActions & { reado
   const lists = useQueries({
     queries: connections.map(({ id }) => ({ ...topicQueries.list(client, id), enabled: isOpen(id) })),
   })
-  const opened = connections.flatMap(({ id }) =>
+  const expandedTopics = connections.flatMap(({ id }) =>
     openIds
       .filter((one) => isOpen(id) && one.startsWith(`${id}/`))
       .map((one) => ({ id, topic: one.slice(id.length + 1) })),
   )
-  const loaded = useQueries({ queries: opened.map(({ id, topic }) => sqlQueries.columns(client, id, topic)) })
+  const columnQueries = useQueries({
+    queries: expandedTopics.map(({ id, topic }) => sqlQueries.columns(client, id, topic)),
+  })
 
   const insert = (name: string) => ({
     id: 'insert',
@@ -54,8 +56,8 @@ export function TablesTree({ filter, onInsert, onQuery }: TableActions & { reado
   ]
   const tableRows = ({ name, columns, error, ...table }: Table): TreeRow[] => {
     const isMatch = matches(table.label)
-    const shown = (columns ?? []).filter((column) => isMatch || matches(column.name))
-    if (!isMatch && shown.length === 0) return []
+    const visibleColumns = (columns ?? []).filter((column) => isMatch || matches(column.name))
+    if (!isMatch && visibleColumns.length === 0) return []
     const row: TreeRow = {
       ...table,
       kind: 'name',
@@ -66,7 +68,7 @@ export function TablesTree({ filter, onInsert, onQuery }: TableActions & { reado
     if (columns === undefined) return [row, waitingRow(row, error)]
     return [
       row,
-      ...shown.map(
+      ...visibleColumns.map(
         (column): TreeRow => ({
           id: `${row.id} ${column.name}`,
           depth: row.depth + 1,
@@ -98,7 +100,8 @@ export function TablesTree({ filter, onInsert, onQuery }: TableActions & { reado
       ...topics
         .filter(({ isInternal }) => !isInternal)
         .flatMap((topic) => {
-          const query = loaded[opened.findIndex((one) => one.id === id && one.topic === topic.name)]
+          const query =
+            columnQueries[expandedTopics.findIndex((one) => one.id === id && one.topic === topic.name)]
           return tableRows({
             id: `${id}/${topic.name}`,
             depth: 1,

@@ -47,7 +47,7 @@ export function ChangeConfigDialog({ topics, onClose }: ChangeConfigDialogProps)
     if (action === 'set' && value.trim() === '') setProblem('Enter a value.')
     else staging.mutate()
   }
-  const chosen = configs.data?.find(({ name }) => name === config)
+  const selectedConfig = configs.data?.find(({ name }) => name === config)
   const options = configs.data?.map(({ name }) => ({ value: name, label: name }))
   return (
     <Dialog
@@ -78,7 +78,7 @@ export function ChangeConfigDialog({ topics, onClose }: ChangeConfigDialogProps)
           setConfig(next)
           setProblem(null)
         }}
-        help={chosen?.documentation}
+        help={selectedConfig?.documentation}
         isSearchable
       />
       <div className="row">
@@ -100,7 +100,7 @@ export function ChangeConfigDialog({ topics, onClose }: ChangeConfigDialogProps)
             setValue(next)
             setProblem(null)
           }}
-          placeholder={chosen?.defaultValue ?? ''}
+          placeholder={selectedConfig?.defaultValue ?? ''}
           help={typedValueHint(config, value) ?? '\u00a0'}
           error={problem}
           isData

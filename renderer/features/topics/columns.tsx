@@ -112,7 +112,7 @@ export const topicColumns: readonly Column<TopicRow>[] = [
   },
   {
     id: 'rate',
-    header: 'In/s, last hour',
+    header: 'Rec/s (last hour)',
     hint: 'Records per second. The line starts at zero and has its own scale for each topic.',
     width: 142,
     isNumeric: true,
@@ -154,7 +154,7 @@ export const topicColumns: readonly Column<TopicRow>[] = [
   },
   {
     id: 'group',
-    header: 'of group',
+    header: 'Group with worst lag',
     width: 170,
     sortBy: ({ lag }) => lag?.groupId ?? null,
     cell: ({ lag }) =>

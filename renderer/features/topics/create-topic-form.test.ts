@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { cliOf, configsOf, problemsOf, type TopicDraft } from './create-topic-form.ts'
+import { configsOf, createTopicCommand, problemsOf, type TopicDraft } from './create-topic-form.ts'
 
 const draft = (part: Partial<TopicDraft> = {}): TopicDraft => ({
   name: 'orders',
@@ -60,9 +60,9 @@ describe('configsOf', () => {
   })
 })
 
-describe('cliOf', () => {
+describe('createTopicCommand', () => {
   it('returns the equivalent kafka-topics.sh command', () => {
-    expect(cliOf(draft({ retention: '-1' }), 'a:1,b:2')).toBe(
+    expect(createTopicCommand(draft({ retention: '-1' }), 'a:1,b:2')).toBe(
       'kafka-topics.sh --bootstrap-server a:1 --create --topic orders --partitions 6 --replication-factor 3 --config retention.ms=-1',
     )
   })

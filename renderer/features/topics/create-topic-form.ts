@@ -59,7 +59,7 @@ export function problemsOf(
 
 /** Returns the configs of the new topic without default values. */
 export function configsOf(draft: TopicDraft): Record<string, string> {
-  const more = configLines(draft.moreConfigs).map((line) => {
+  const extraConfigs = configLines(draft.moreConfigs).map((line) => {
     const at = line.indexOf('=')
     const name = line.slice(0, at).trim()
     return [name, rawValue(name, line.slice(at + 1))] as const
@@ -68,12 +68,16 @@ export function configsOf(draft: TopicDraft): Record<string, string> {
     ...(draft.cleanupPolicy === 'delete' ? {} : { 'cleanup.policy': draft.cleanupPolicy }),
     ...(draft.retention === '' ? {} : { 'retention.ms': draft.retention }),
     ...(draft.minInSyncReplicas === null ? {} : { 'min.insync.replicas': String(draft.minInSyncReplicas) }),
-    ...Object.fromEntries(more),
+    ...Object.fromEntries(extraConfigs),
   }
 }
 
 /** The equivalent kafka-topics.sh command. */
-export function cliOf(draft: TopicDraft, bootstrapServers: string, securityFolder?: string): string {
+export function createTopicCommand(
+  draft: TopicDraft,
+  bootstrapServers: string,
+  securityFolder?: string,
+): string {
   return shellCommand([
     'kafka-topics.sh',
     '--bootstrap-server',

@@ -29,8 +29,8 @@ export function PartitionHeat({ partitions }: { readonly partitions: readonly Pa
   const brokers = [...new Set(partitions.flatMap(({ replicas }) => replicas))].sort(
     (left, right) => left - right,
   )
-  const shown = partitions.slice(0, MAX_COLUMNS)
-  const largest = Math.max(1, ...shown.map(({ sizeBytes }) => sizeBytes ?? 0))
+  const visiblePartitions = partitions.slice(0, MAX_COLUMNS)
+  const largest = Math.max(1, ...visiblePartitions.map(({ sizeBytes }) => sizeBytes ?? 0))
   return (
     <div className="heat" tabIndex={0} role="group" aria-label="Partitions by broker">
       <table>
@@ -39,7 +39,7 @@ export function PartitionHeat({ partitions }: { readonly partitions: readonly Pa
             <th scope="col">
               <span className="visually-hidden">Broker</span>
             </th>
-            {shown.map(({ partition }) => (
+            {visiblePartitions.map(({ partition }) => (
               <th key={partition} scope="col" className="mono">
                 {partition}
               </th>
@@ -53,7 +53,7 @@ export function PartitionHeat({ partitions }: { readonly partitions: readonly Pa
                 <BrokerChip id={broker} state={isOffline(broker, partitions) ? 'offline' : 'inSync'} /> broker{' '}
                 {broker}
               </th>
-              {shown.map((partition) => (
+              {visiblePartitions.map((partition) => (
                 <HeatCell key={partition.partition} broker={broker} partition={partition} largest={largest} />
               ))}
             </tr>

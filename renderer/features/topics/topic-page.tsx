@@ -100,7 +100,7 @@ function OneTopic({ name }: { readonly name: string }) {
             <MenuButton
               position="bottom-end"
               label="Topic actions"
-              entries={actions.changesOf(
+              entries={actions.actionMenuItems(
                 { ...detail, partitionCount: detail.partitions.length },
                 detail.cleanupPolicy,
               )}

@@ -31,23 +31,23 @@ export function healthSentence({ partitions }: TopicDetail): {
   readonly text: string
 } {
   const leaderless = partitions.filter(({ leaderId }) => leaderId < 0)
-  const behind = partitions.filter(
+  const underReplicated = partitions.filter(
     ({ replicas, inSyncReplicas, leaderId }) => leaderId >= 0 && inSyncReplicas.length < replicas.length,
   )
   const leaderText = `${formatInteger(partitions.length - leaderless.length)}/${plural(partitions.length, 'partition')} have a leader`
   if (leaderless.length > 0)
     return { tone: 'bad', text: `${leaderText}, ${plural(leaderless.length, 'partition')} without a leader` }
-  if (behind.length > 0) {
+  if (underReplicated.length > 0) {
     const brokers = [
       ...new Set(
-        behind.flatMap(({ replicas, inSyncReplicas }) =>
+        underReplicated.flatMap(({ replicas, inSyncReplicas }) =>
           replicas.filter((id) => !inSyncReplicas.includes(id)),
         ),
       ),
     ].sort((a, b) => a - b)
     return {
       tone: 'notice',
-      text: `${leaderText}, ${behind.length} under-replicated, out of sync on broker ${brokers.join(', ')}`,
+      text: `${leaderText}, ${underReplicated.length} under-replicated, out of sync on broker ${brokers.join(', ')}`,
     }
   }
   return { tone: 'good', text: `${leaderText}, all replicas in sync` }
@@ -65,9 +65,9 @@ export function skewOf(
 }
 
 function totalOf(values: readonly (number | null)[]): Total {
-  const known = values.filter((value) => value !== null)
+  const knownValues = values.filter((value) => value !== null)
   return {
-    value: known.length === 0 ? null : known.reduce((sum, value) => sum + value, 0),
-    isPartial: known.length < values.length,
+    value: knownValues.length === 0 ? null : knownValues.reduce((sum, value) => sum + value, 0),
+    isPartial: knownValues.length < values.length,
   }
 }

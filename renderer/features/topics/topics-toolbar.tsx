@@ -31,7 +31,7 @@ export interface TopicsToolbarProps {
 /** The filter of the list. The row below has quick filters, or actions if topics are selected. */
 export function TopicsToolbar(props: TopicsToolbarProps) {
   const { rows, totalCount, selected, filter, filterText, onFilter } = props
-  const chosen = selected.size === 0 ? [] : rows.filter((row) => selected.has(topicRowKey(row)))
+  const selectedRows = selected.size === 0 ? [] : rows.filter((row) => selected.has(topicRowKey(row)))
   return (
     <div className="list-head">
       <div className="list-row">
@@ -46,8 +46,8 @@ export function TopicsToolbar(props: TopicsToolbarProps) {
         <ColumnsButton columns={topicColumns} memory={props.memory} />
       </div>
       <div className="list-row">
-        {chosen.length > 0 && filter.problem === null ? (
-          <SelectionActions {...props} chosen={chosen} />
+        {selectedRows.length > 0 && filter.problem === null ? (
+          <SelectionActions {...props} chosen={selectedRows} />
         ) : (
           <>
             <QuickFilters presets={PRESETS} value={filterText} onChange={onFilter} />
@@ -79,7 +79,7 @@ function SelectionActions({ chosen, actions, readOnlyReason, onClearSelection }:
         variant="quiet"
         isSmall
         disabledReason={readOnlyReason}
-        onClick={() => actions.askConfig(names)}
+        onClick={() => actions.openConfigDialog(names)}
       >
         Change configuration…
       </Button>

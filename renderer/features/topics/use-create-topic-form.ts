@@ -8,7 +8,7 @@ import { brokerQueries, topicQueries } from '../../domain/queries.ts'
 import { plural } from '../../lib/format-number.ts'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
-import { cliOf, configsOf, problemsOf, type TopicDraft } from './create-topic-form.ts'
+import { configsOf, createTopicCommand, problemsOf, type TopicDraft } from './create-topic-form.ts'
 import { useCreateTopic } from './queries.ts'
 import { checkTopicName } from './topic-name.ts'
 
@@ -56,7 +56,11 @@ export function useCreateTopicForm(template: TopicTemplate | undefined) {
     problems: wasSubmitted ? problemsOf(draft, brokerCount, existing) : {},
     brokerCount,
     create,
-    cli: cliOf(draft, connection.profile?.bootstrapServers ?? '', securityFolderOf(connection.profile)),
+    cli: createTopicCommand(
+      draft,
+      connection.profile?.bootstrapServers ?? '',
+      securityFolderOf(connection.profile),
+    ),
     change: (part: Partial<TopicDraft>) => {
       if (part.replicationFactor !== undefined) setReplicasTouched(true)
       setTyped((current) => ({ ...current, moreConfigs: draft.moreConfigs, ...part }))

@@ -33,20 +33,20 @@ type OpenDialog =
       readonly replicationFactor: number
     }
 
-type MenuOf = (topic: ActionSubject, cleanupPolicy: string | null) => readonly MenuEntry[]
+type MenuBuilder = (topic: TargetTopic, cleanupPolicy: string | null) => readonly MenuEntry[]
 
 export interface TopicActions {
   /** The row menu: tab links and topic actions. */
-  readonly menuOf: MenuOf
+  readonly menuOf: MenuBuilder
   /** The topic page menu: actions only. */
-  readonly changesOf: MenuOf
+  readonly actionMenuItems: MenuBuilder
   readonly askDelete: (names: readonly string[]) => void
   /** Opens the dialog that changes a config of several topics. */
-  readonly askConfig: (names: readonly string[]) => void
+  readonly openConfigDialog: (names: readonly string[]) => void
   readonly dialogs: ReactNode
 }
 
-type ActionSubject = Pick<TopicSummary, 'name' | 'partitionCount' | 'replicationFactor' | 'isInternal'>
+type TargetTopic = Pick<TopicSummary, 'name' | 'partitionCount' | 'replicationFactor' | 'isInternal'>
 
 /** Provides the menus and dialogs for topics. */
 export function useTopicActions(onDeleted?: () => void): TopicActions {
@@ -57,14 +57,14 @@ export function useTopicActions(onDeleted?: () => void): TopicActions {
   const close = () => setOpen(null)
   const askDelete = (names: readonly string[]) => setOpen({ dialog: 'delete', names })
 
-  const linksOf = ({ name }: ActionSubject): readonly MenuEntry[] =>
+  const linksOf = ({ name }: TargetTopic): readonly MenuEntry[] =>
     TABS.map(({ tab, label, icon }) => ({
       id: tab,
       label,
       icon,
       onSelect: () => openPage(routes.topic(connectionId, name, { tab })),
     }))
-  const changesOf = (topic: ActionSubject, cleanupPolicy: string | null): readonly MenuEntry[] => {
+  const actionMenuItems = (topic: TargetTopic, cleanupPolicy: string | null): readonly MenuEntry[] => {
     const copy: MenuEntry = {
       id: 'copy',
       label: 'Copy name',
@@ -105,10 +105,14 @@ export function useTopicActions(onDeleted?: () => void): TopicActions {
     ]
   }
   return {
-    menuOf: (topic, cleanupPolicy) => [...linksOf(topic), 'divider', ...changesOf(topic, cleanupPolicy)],
-    changesOf,
+    menuOf: (topic, cleanupPolicy) => [
+      ...linksOf(topic),
+      'divider',
+      ...actionMenuItems(topic, cleanupPolicy),
+    ],
+    actionMenuItems,
     askDelete,
-    askConfig: (names) => setOpen({ dialog: 'config', names }),
+    openConfigDialog: (names) => setOpen({ dialog: 'config', names }),
     dialogs: <TopicDialogs open={open} onClose={close} onDeleted={onDeleted} />,
   }
 }

@@ -49,11 +49,11 @@ export function timeTicks({ fromMs, toMs }: TimeRange, timeZone: TimeZone): Time
 
 /** Returns the largest value of all series, at least 0. */
 export function maximumOf(series: readonly Series[]): number {
-  let most = 0
+  let max = 0
   for (const { values } of series) {
-    for (const value of values) most = Math.max(most, value ?? 0)
+    for (const value of values) max = Math.max(max, value ?? 0)
   }
-  return most
+  return max
 }
 
 /** Rounds a value up to 1, 2, 2.5, 5 or 10 times a power of ten. The result is at least 1. */

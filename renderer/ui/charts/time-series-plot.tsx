@@ -21,7 +21,7 @@ export interface TimeSeriesPlotProps {
   readonly unit: string
   readonly timeZone: TimeZone
   /** Set for stacked plots that share a time axis. The plot then hides its own time axis and uses this value axis. */
-  readonly row?: {
+  readonly stackedAxis?: {
     readonly bottom: number
     readonly top: number
     readonly format: (value: number) => string
@@ -42,19 +42,19 @@ export function TimeSeriesPlot(props: TimeSeriesPlotProps) {
   const top = useMemo(() => roundUp(maximumOf(data.series)), [data])
   const { fromMs, toMs } = props.range
   const times = timeTicks(props.range, props.timeZone)
-  const { row } = props
-  const isFilled = row?.isFilled === true || data.series.length === 1
+  const { stackedAxis } = props
+  const isFilled = stackedAxis?.isFilled === true || data.series.length === 1
   return (
     <ResponsiveContainer width="100%" height="100%">
       <AreaChart
         data={rows}
-        margin={{ top: PLOT_TOP, right: 0, bottom: row === undefined ? 0 : PLOT_TOP, left: 0 }}
+        margin={{ top: PLOT_TOP, right: 0, bottom: stackedAxis === undefined ? 0 : PLOT_TOP, left: 0 }}
         accessibilityLayer={false}
       >
         <CartesianGrid vertical={false} stroke="var(--line)" />
         <XAxis
           dataKey="atMs"
-          hide={row !== undefined}
+          hide={stackedAxis !== undefined}
           type="number"
           scale="time"
           domain={[fromMs, toMs]}
@@ -70,11 +70,11 @@ export function TimeSeriesPlot(props: TimeSeriesPlotProps) {
         <YAxis
           orientation="right"
           width={VALUE_AXIS_WIDTH}
-          domain={[row?.bottom ?? 0, row?.top ?? top]}
-          ticks={row === undefined ? [0, top / 2, top] : [row.bottom, row.top]}
+          domain={[stackedAxis?.bottom ?? 0, stackedAxis?.top ?? top]}
+          ticks={stackedAxis === undefined ? [0, top / 2, top] : [stackedAxis.bottom, stackedAxis.top]}
           interval={0}
           tickFormatter={(value: number) =>
-            row?.format(value) ??
+            stackedAxis?.format(value) ??
             (value === top ? `${formatCompact(value)}${NO_BREAK_SPACE}${props.unit}` : formatCompact(value))
           }
           tickSize={0}
@@ -94,7 +94,7 @@ export function TimeSeriesPlot(props: TimeSeriesPlotProps) {
             strokeLinecap="round"
             fill={props.colors[index] ?? 'none'}
             fillOpacity={isFilled && !isDashed ? 0.09 : 0}
-            dot={row !== undefined && dotsOfSingleSamples(rows, index, props.colors[index])}
+            dot={stackedAxis !== undefined && dotsOfSingleSamples(rows, index, props.colors[index])}
             activeDot={false}
             isAnimationActive={false}
           />

@@ -103,19 +103,19 @@ function shownIndexes({ timesMs, series }: TimeSeries): ReadonlySet<number> {
 
 /** Returns the indexes of the minimum, the maximum and the first unknown value in [start, end). */
 function extremes(values: readonly (number | null)[], start: number, end: number): readonly number[] {
-  let least = -1
-  let most = -1
-  let unknown = -1
+  let minIndex = -1
+  let maxIndex = -1
+  let firstNullIndex = -1
   for (let index = start; index < end; index++) {
     const value = values[index] ?? null
     if (value === null) {
-      if (unknown < 0) unknown = index
+      if (firstNullIndex < 0) firstNullIndex = index
       continue
     }
-    if (least < 0 || value < (values[least] ?? 0)) least = index
-    if (most < 0 || value >= (values[most] ?? 0)) most = index
+    if (minIndex < 0 || value < (values[minIndex] ?? 0)) minIndex = index
+    if (maxIndex < 0 || value >= (values[maxIndex] ?? 0)) maxIndex = index
   }
-  return [least, most, unknown].filter((index) => index >= 0)
+  return [minIndex, maxIndex, firstNullIndex].filter((index) => index >= 0)
 }
 
 /**

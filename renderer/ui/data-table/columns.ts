@@ -63,9 +63,9 @@ export function gridTemplate<Row>(
   const tracks = hasSelection ? [`${SELECT_COLUMN_WIDTH}px`] : []
   let minWidth = hasSelection ? SELECT_COLUMN_WIDTH : 0
   for (const column of columns) {
-    const dragged = layout.widths[column.id]
-    const isFlexible = column.isFlexible === true && dragged === undefined
-    const width = Math.max(column.minWidth ?? MIN_WIDTH, dragged ?? column.width)
+    const userWidth = layout.widths[column.id]
+    const isFlexible = column.isFlexible === true && userWidth === undefined
+    const width = Math.max(column.minWidth ?? MIN_WIDTH, userWidth ?? column.width)
     const floor = isFlexible ? (column.minWidth ?? column.width) : width
     tracks.push(isFlexible ? `minmax(${floor}px, ${column.maxWidth ?? MAX_FLEXIBLE_WIDTH}px)` : `${width}px`)
     minWidth += floor

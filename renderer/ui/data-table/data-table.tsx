@@ -92,12 +92,12 @@ export interface CellPlace {
   readonly y: number
 }
 
-const NOTHING: ReadonlySet<string> = new Set()
+const NO_KEYS: ReadonlySet<string> = new Set()
 
 export function DataTable<Row>(props: DataTableProps<Row>) {
   const { rows, rowKey, columns, selection } = props
-  const own = useTableMemory(props.storageKey, props.defaultSort ?? null)
-  const memory = props.memory ?? own
+  const defaultMemory = useTableMemory(props.storageKey, props.defaultSort ?? null)
+  const memory = props.memory ?? defaultMemory
   const { layout, sort } = memory
   const scroller = useRef<HTMLDivElement>(null)
   const [menu, setMenu] = useState<OpenMenu | null>(null)
@@ -113,8 +113,8 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     initialActiveKey: props.initialActiveKey ?? null,
   })
   const { sorted, activeIndex, virtualizer, activate, withRow } = grid
-  const shown = useMemo(() => visibleColumns(columns, layout), [columns, layout])
-  const { template, minWidth } = gridTemplate(shown, layout, selection !== undefined)
+  const shownColumns = useMemo(() => visibleColumns(columns, layout), [columns, layout])
+  const { template, minWidth } = gridTemplate(shownColumns, layout, selection !== undefined)
   const items = virtualizer.getVirtualItems()
   useVisibleRows(props.onVisibleRows, {
     rows: sorted,
@@ -158,7 +158,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     onPreview: props.onPreview && withRow(props.onPreview),
     onToggle: selection && grid.toggle,
     onSelectAll: selection && grid.selectAll,
-    onClearSelection: (selection?.selected.size ?? 0) > 0 ? () => selection?.onChange(NOTHING) : undefined,
+    onClearSelection: (selection?.selected.size ?? 0) > 0 ? () => selection?.onChange(NO_KEYS) : undefined,
     onMenu: (index) => openMenu(index, menuPoint(scroller.current, `${id}-row-${index}`)),
     onCopy: withRow((row) => void copyText(props.copyText?.(row) ?? rowKey(row))),
   })
@@ -189,7 +189,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
         style={{ '--columns': template, '--table-min': `${minWidth}px` } as CSSProperties}
       >
         <TableHeader
-          columns={shown}
+          columns={shownColumns}
           sort={sort}
           onSort={memory.setSort}
           onResize={(columnId, width) => memory.setLayout((current) => withWidth(current, columnId, width))}
@@ -203,7 +203,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
           }}
         />
         {replacement === undefined && props.isLoading === true && (
-          <TableSkeleton columns={shown} hasSelection={selection !== undefined} />
+          <TableSkeleton columns={shownColumns} hasSelection={selection !== undefined} />
         )}
         {replacement === undefined && props.isLoading !== true && (
           <InGrid value={true}>
@@ -222,7 +222,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
                     key={key}
                     id={`${id}-row-${item.index}`}
                     row={row}
-                    columns={shown}
+                    columns={shownColumns}
                     index={item.index}
                     top={item.start - HEADER_HEIGHT}
                     isActive={item.index === activeIndex}

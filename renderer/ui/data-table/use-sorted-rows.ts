@@ -22,15 +22,15 @@ type SortRows<Row> = (
 
 /** Returns a function that sorts rows and reuses the previous order while the sorted values are the same. */
 export function createRowSorter<Row>(): SortRows<Row> {
-  let known: { readonly values: readonly SortValue[]; readonly isDescending: boolean } | null = null
+  let lastSort: { readonly values: readonly SortValue[]; readonly isDescending: boolean } | null = null
   let order: readonly number[] = []
   return (rows, columns, sort) => {
     const sortBy = columns.find((column) => column.id === sort?.columnId)?.sortBy
     if (sort === null || sortBy === undefined) return rows
     const { isDescending } = sort
     const values = rows.map(sortBy)
-    if (known === null || known.isDescending !== isDescending || !isSameList(known.values, values)) {
-      known = { values, isDescending }
+    if (lastSort === null || lastSort.isDescending !== isDescending || !isSameList(lastSort.values, values)) {
+      lastSort = { values, isDescending }
       order = sortOrder(values, isDescending)
     }
     return order.flatMap((index) => rows[index] ?? [])

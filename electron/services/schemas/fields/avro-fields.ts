@@ -9,7 +9,7 @@ const NAMED_KINDS: readonly string[] = ['record', 'error', 'enum', 'fixed']
 type JsonObject = { readonly [key: string]: JsonValue }
 
 /** The name and the signature of a type, and the records in it. */
-interface TypeFacts {
+interface TypeInfo {
   readonly text: string
   readonly signature: string
   readonly records: readonly NamedType[]
@@ -20,12 +20,12 @@ interface NamedType {
   readonly fullName: string
 }
 
-interface Place {
+interface FieldContext {
   readonly path: string
   /** The enclosing Avro namespace. */
   readonly namespace: string
   /** The enclosing record types, to detect recursion. */
-  readonly open: readonly string[]
+  readonly ancestors: readonly string[]
 }
 
 export function avroFields(text: string, references: readonly ReferencedSchema[]): readonly ListedField[] {
@@ -37,7 +37,7 @@ export function avroFields(text: string, references: readonly ReferencedSchema[]
 }
 
 class AvroFieldList {
-  readonly #named = new Map<string, NamedType>()
+  readonly #namedTypes = new Map<string, NamedType>()
   readonly #fields: ListedField[] = []
 
   /** Finds all named types in a schema. */
@@ -45,7 +45,7 @@ class AvroFieldList {
     if (Array.isArray(schema)) for (const branch of schema) this.define(branch, namespace)
     if (!isObject(schema)) return
     const fullName = fullNameOf(schema, namespace)
-    if (fullName !== null) this.#named.set(fullName, { schema, fullName })
+    if (fullName !== null) this.#namedTypes.set(fullName, { schema, fullName })
     const inner = fullName === null ? namespace : namespaceOf(fullName)
     for (const key of ['type', 'items', 'values'])
       if (typeof schema[key] === 'object') this.define(schema[key], inner)
@@ -68,12 +68,12 @@ class AvroFieldList {
         isRequired: true,
       })
     }
-    for (const record of records) this.#addFields(record, { path: '', namespace: '', open: [] })
+    for (const record of records) this.#addFields(record, { path: '', namespace: '', ancestors: [] })
     return this.#fields
   }
 
-  #addFields({ schema, fullName }: NamedType, { path, open }: Place): void {
-    if (open.includes(fullName) || open.length >= MAX_FIELD_DEPTH) return
+  #addFields({ schema, fullName }: NamedType, { path, ancestors }: FieldContext): void {
+    if (ancestors.includes(fullName) || ancestors.length >= MAX_FIELD_DEPTH) return
     const namespace = namespaceOf(fullName)
     for (const field of listOf(schema['fields'])) {
       if (!isObject(field) || this.#fields.length >= MAX_FIELDS) return
@@ -90,11 +90,11 @@ class AvroFieldList {
         isRequired: defaultValue === undefined,
       })
       for (const record of records)
-        this.#addFields(record, { path: `${fieldPath}.`, namespace, open: [...open, fullName] })
+        this.#addFields(record, { path: `${fieldPath}.`, namespace, ancestors: [...ancestors, fullName] })
     }
   }
 
-  #typeOf(schema: JsonValue, namespace: string): TypeFacts {
+  #typeOf(schema: JsonValue, namespace: string): TypeInfo {
     if (Array.isArray(schema)) {
       const branches = schema.map((branch: JsonValue) => this.#typeOf(branch, namespace))
       return {
@@ -104,10 +104,10 @@ class AvroFieldList {
       }
     }
     if (typeof schema === 'string') {
-      const named = this.#named.get(qualify(schema, namespace)) ?? this.#named.get(schema)
-      return named === undefined ? plain(schema) : this.#namedType(named)
+      const namedType = this.#namedTypes.get(qualify(schema, namespace)) ?? this.#namedTypes.get(schema)
+      return namedType === undefined ? scalarType(schema) : this.#namedType(namedType)
     }
-    if (!isObject(schema)) return plain('unknown')
+    if (!isObject(schema)) return scalarType('unknown')
     const { type } = schema
     const fullName = fullNameOf(schema, namespace)
     if (fullName !== null) return this.#namedType({ schema, fullName })
@@ -116,22 +116,26 @@ class AvroFieldList {
       return { ...inner, text: `${type} of ${inner.text}`, signature: `${type} of ${inner.signature}` }
     }
     const logicalType = logicalTypeOf(schema)
-    return logicalType === null ? this.#typeOf(type ?? null, namespace) : plain(logicalType)
+    return logicalType === null ? this.#typeOf(type ?? null, namespace) : scalarType(logicalType)
   }
 
-  #namedType(named: NamedType): TypeFacts {
+  #namedType(named: NamedType): TypeInfo {
     const { schema, fullName } = named
     const logicalType = logicalTypeOf(schema)
     if (schema['type'] === 'enum') {
       const symbols = listOf(schema['symbols'])
-      return { ...plain(`enum of ${symbols.length}`), signature: `enum ${symbols.map(plainText).join(', ')}` }
+      return {
+        ...scalarType(`enum of ${symbols.length}`),
+        signature: `enum ${symbols.map(plainText).join(', ')}`,
+      }
     }
-    if (schema['type'] === 'fixed') return plain(logicalType ?? `fixed of ${plainText(schema['size'])} bytes`)
-    return { ...plain(shortName(fullName)), records: [named] }
+    if (schema['type'] === 'fixed')
+      return scalarType(logicalType ?? `fixed of ${plainText(schema['size'])} bytes`)
+    return { ...scalarType(shortName(fullName)), records: [named] }
   }
 }
 
-function plain(text: string): TypeFacts {
+function scalarType(text: string): TypeInfo {
   return { text, signature: text, records: [] }
 }
 

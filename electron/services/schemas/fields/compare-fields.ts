@@ -24,14 +24,14 @@ export function compareFields(
   const before = new Map(from.map((field) => [field.path, field]))
   const names = new Set(to.map(({ path }) => path))
   const byAlias = new Map(from.flatMap((field) => field.aliases.map((alias) => [alias, field] as const)))
-  const kept = new Set<string>()
+  const matchedPaths = new Set<string>()
   const changes = to.flatMap((field): readonly FieldChange[] => {
-    const same = before.get(field.path)
-    const renamed = same === undefined ? findRenamed(field, { before, byAlias, names }) : undefined
-    const old = same ?? renamed
+    const previousField = before.get(field.path)
+    const renamed = previousField === undefined ? findRenamed(field, { before, byAlias, names }) : undefined
+    const old = previousField ?? renamed
     const { path, type } = field
     if (old === undefined) return [{ path, change: 'added', before: null, after: type }]
-    kept.add(old.path)
+    matchedPaths.add(old.path)
     return [
       ...(renamed === undefined
         ? []
@@ -40,7 +40,7 @@ export function compareFields(
     ]
   })
   const removed = from
-    .filter(({ path }) => !kept.has(path))
+    .filter(({ path }) => !matchedPaths.has(path))
     .map(({ path, type }): FieldChange => ({ path, change: 'removed', before: type, after: null }))
   return [...changes, ...removed]
 }

@@ -8,16 +8,16 @@ import { type ListedField, MAX_FIELD_DEPTH, MAX_FIELDS, unionText } from './fiel
 type JsonObject = { readonly [key: string]: JsonValue }
 
 /** A schema and the document in which its references are resolved. */
-interface Located {
+interface SchemaWithDocument {
   readonly schema: JsonObject
   readonly document: JsonValue
 }
 
-interface TypeFacts {
+interface TypeInfo {
   readonly text: string
   readonly signature: string
   /** The objects whose properties are nested fields. */
-  readonly objects: readonly Located[]
+  readonly objects: readonly SchemaWithDocument[]
 }
 
 export function jsonSchemaFields(
@@ -37,7 +37,7 @@ class PropertyList {
     this.#documents = new Map(references.map(({ name, text }) => [name, text]))
   }
 
-  read(root: Located): readonly ListedField[] {
+  read(root: SchemaWithDocument): readonly ListedField[] {
     const { text, signature, objects } = this.#typeOf(root, 0)
     for (const object of objects) this.#addProperties(object, '', [])
     if (this.#fields.length === 0)
@@ -53,9 +53,13 @@ class PropertyList {
     return this.#fields
   }
 
-  #addProperties({ schema, document }: Located, prefix: string, open: readonly JsonObject[]): void {
+  #addProperties(
+    { schema, document }: SchemaWithDocument,
+    prefix: string,
+    ancestors: readonly JsonObject[],
+  ): void {
     const { properties, required } = schema
-    if (!isObject(properties) || open.includes(schema) || open.length >= MAX_FIELD_DEPTH) return
+    if (!isObject(properties) || ancestors.includes(schema) || ancestors.length >= MAX_FIELD_DEPTH) return
     for (const [name, value] of Object.entries(properties)) {
       if (this.#fields.length >= MAX_FIELDS) return
       const property = isObject(value) ? value : {}
@@ -71,22 +75,22 @@ class PropertyList {
         aliases: [],
         isRequired,
       })
-      for (const object of objects) this.#addProperties(object, `${prefix}${name}.`, [...open, schema])
+      for (const object of objects) this.#addProperties(object, `${prefix}${name}.`, [...ancestors, schema])
     }
   }
 
-  #typeOf(located: Located, depth: number): TypeFacts {
-    if (depth > MAX_FIELD_DEPTH) return plain('any')
+  #typeOf(located: SchemaWithDocument, depth: number): TypeInfo {
+    if (depth > MAX_FIELD_DEPTH) return scalarType('any')
     const { schema, document } = this.#follow(located)
     const inner = (value: JsonValue | undefined) =>
       this.#typeOf({ schema: isObject(value) ? value : {}, document }, depth + 1)
     if (Array.isArray(schema['enum'])) {
       const values = schema['enum'].map(jsonText)
-      return { ...plain(`enum of ${values.length}`), signature: `enum ${values.join(', ')}` }
+      return { ...scalarType(`enum of ${values.length}`), signature: `enum ${values.join(', ')}` }
     }
-    if (schema['const'] !== undefined) return plain(`always ${jsonText(schema['const'])}`)
+    if (schema['const'] !== undefined) return scalarType(`always ${jsonText(schema['const'])}`)
     const members = schema['oneOf'] ?? schema['anyOf']
-    if (Array.isArray(members)) return joined(members.map(inner))
+    if (Array.isArray(members)) return unionType(members.map(inner))
     const parts = Array.isArray(schema['allOf']) ? schema['allOf'].map(inner) : []
     const objects = [
       ...(isObject(schema['properties']) ? [{ schema, document }] : []),
@@ -100,11 +104,11 @@ class PropertyList {
     const names = Array.isArray(type) ? type.map(String) : typeof type === 'string' ? [type] : []
     const format = typeof schema['format'] === 'string' ? schema['format'] : null
     const text = unionText(names.map((name) => (name === 'string' && format !== null ? format : name)))
-    return { ...plain(text || (objects.length > 0 ? 'object' : 'any')), objects }
+    return { ...scalarType(text || (objects.length > 0 ? 'object' : 'any')), objects }
   }
 
   /** Follows `$ref` to a schema with a type. Treats an unresolved reference as `any`. */
-  #follow(start: Located): Located {
+  #follow(start: SchemaWithDocument): SchemaWithDocument {
     let located = start
     for (let depth = 0; depth < MAX_FIELD_DEPTH; depth += 1) {
       const reference = located.schema['$ref']
@@ -123,7 +127,7 @@ class PropertyList {
   }
 }
 
-function joined(members: readonly TypeFacts[]): TypeFacts {
+function unionType(members: readonly TypeInfo[]): TypeInfo {
   return {
     text: unionText([...new Set(members.map(({ text }) => text))]),
     signature: members.map(({ signature }) => signature).join(' or '),
@@ -131,7 +135,7 @@ function joined(members: readonly TypeFacts[]): TypeFacts {
   }
 }
 
-function plain(text: string): TypeFacts {
+function scalarType(text: string): TypeInfo {
   return { text, signature: text, objects: [] }
 }
 

@@ -19,7 +19,7 @@ export function protobufFields(
   for (const [index, message] of messages.entries()) {
     if (listed.has(message)) continue
     const prefix = index === 0 ? '' : `${message.name}.`
-    addFields(message, { prefix, numbers: prefix, open: [], fields, listed })
+    addFields(message, { prefix, numbers: prefix, ancestors: [], fields, listed })
   }
   return fields
 }
@@ -28,14 +28,14 @@ interface Place {
   readonly prefix: string
   /** The prefix with field numbers in place of names. */
   readonly numbers: string
-  readonly open: readonly protobuf.Type[]
+  readonly ancestors: readonly protobuf.Type[]
   readonly fields: ListedField[]
   readonly listed: Set<protobuf.Type>
 }
 
 function addFields(message: protobuf.Type, place: Place): void {
-  const { prefix, numbers, open, fields, listed } = place
-  if (open.includes(message) || open.length >= MAX_FIELD_DEPTH) return
+  const { prefix, numbers, ancestors, fields, listed } = place
+  if (ancestors.includes(message) || ancestors.length >= MAX_FIELD_DEPTH) return
   listed.add(message)
   for (const field of message.fieldsArray) {
     if (fields.length >= MAX_FIELDS) return
@@ -55,7 +55,7 @@ function addFields(message: protobuf.Type, place: Place): void {
         ...place,
         prefix: `${prefix}${field.name}.`,
         numbers: `${numbers}${field.id}.`,
-        open: [...open, message],
+        ancestors: [...ancestors, message],
       })
   }
 }

@@ -9,13 +9,13 @@ export interface Finding {
 }
 
 /** The names of existing resources. Undefined if they are unknown. */
-interface Existing {
+interface ExistingNames {
   readonly topics: readonly string[] | undefined
   readonly users: readonly string[] | undefined
 }
 
 const ALL_USERS = 'User:*'
-const CHANGING: ReadonlySet<Acl['operation']> = new Set([
+const MODIFYING_OPERATIONS: ReadonlySet<Acl['operation']> = new Set([
   'ALL',
   'WRITE',
   'DELETE',
@@ -28,10 +28,10 @@ const SHOWN_NAMES = 3
 /** Returns the most serious findings first. */
 export function findingsOf(
   { acls, allowsWithoutAcl }: Pick<ListedAcls, 'acls' | 'allowsWithoutAcl'>,
-  { topics, users }: Existing,
+  { topics, users }: ExistingNames,
 ): readonly Finding[] {
-  const allowing = acls.filter(({ permission }) => permission === 'ALLOW')
-  const denying = acls.filter(({ permission }) => permission === 'DENY')
+  const allowAcls = acls.filter(({ permission }) => permission === 'ALLOW')
+  const denyAcls = acls.filter(({ permission }) => permission === 'DENY')
   const onTopics = acls.filter(({ resourceType }) => resourceType === 'TOPIC')
   const topicNames = new Set(topics)
   const userNames = new Set(users?.map((name) => `User:${name}`))
@@ -42,7 +42,7 @@ export function findingsOf(
       kind: 'Too wide',
       text: 'Allowed for every user',
       nameOf: operationText,
-      acls: allowing.filter(
+      acls: allowAcls.filter(
         ({ principal, operation }) => principal === ALL_USERS && !operation.startsWith('DESCRIBE'),
       ),
     },
@@ -50,15 +50,15 @@ export function findingsOf(
       kind: 'Too wide',
       text: 'May change all resources of a type',
       nameOf: fullText,
-      acls: allowing.filter(
-        (acl) => acl.principal !== ALL_USERS && isWildcard(acl) && CHANGING.has(acl.operation),
+      acls: allowAcls.filter(
+        (acl) => acl.principal !== ALL_USERS && isWildcard(acl) && MODIFYING_OPERATIONS.has(acl.operation),
       ),
     },
     {
       kind: 'Contradicting',
       text: 'Allowed, but always denied by another ACL',
       nameOf: fullText,
-      acls: allowing.filter((allow) => denying.some((deny) => overrides(deny, allow))),
+      acls: allowAcls.filter((allow) => denyAcls.some((deny) => overrides(deny, allow))),
     },
     {
       kind: 'Unused',
@@ -82,7 +82,7 @@ export function findingsOf(
       acls:
         userNames.size === 0
           ? []
-          : allowing.filter(
+          : allowAcls.filter(
               ({ principal }) => /^User:(?!\*$|ANONYMOUS$|CN=)/.test(principal) && !userNames.has(principal),
             ),
     },
@@ -99,12 +99,20 @@ export function findingsOf(
 }
 
 function openTopics(topics: readonly string[], acls: readonly Acl[]): readonly Finding[] {
-  const named = new Set(acls.filter(isExact).map(({ resourceName }) => resourceName))
+  const literalNames = new Set(acls.filter(isExact).map(({ resourceName }) => resourceName))
   const patterns = acls.filter((acl) => !isExact(acl))
-  const open = topics.filter((name) => !named.has(name) && !patterns.some((acl) => matches(acl, name)))
-  return open.length === 0
+  const unprotectedTopics = topics.filter(
+    (name) => !literalNames.has(name) && !patterns.some((acl) => matches(acl, name)),
+  )
+  return unprotectedTopics.length === 0
     ? []
-    : [{ kind: 'Too wide', text: `Topics without ACLs are open to everybody: ${listText(open)}`, acls: [] }]
+    : [
+        {
+          kind: 'Too wide',
+          text: `Topics without ACLs are open to everybody: ${listText(unprotectedTopics)}`,
+          acls: [],
+        },
+      ]
 }
 
 const isWildcard = ({ pattern, resourceName }: Acl) => pattern === 'LITERAL' && resourceName === ANY_NAME
@@ -130,6 +138,6 @@ function overrides(deny: Acl, allow: Acl): boolean {
 
 function listText(texts: readonly string[]): string {
   const names = [...new Set(texts)]
-  const shown = names.slice(0, SHOWN_NAMES).join(', ')
-  return names.length > SHOWN_NAMES ? `${shown} and ${names.length - SHOWN_NAMES} more` : shown
+  const namesText = names.slice(0, SHOWN_NAMES).join(', ')
+  return names.length > SHOWN_NAMES ? `${namesText} and ${names.length - SHOWN_NAMES} more` : namesText
 }

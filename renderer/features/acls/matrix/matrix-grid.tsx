@@ -12,7 +12,7 @@ import { grantReason } from '../../../domain/resource-access.tsx'
 import type { QuestionDraft } from '../question.ts'
 
 /** The operations that a cell shows as a letter. A dot represents all others. */
-const LETTERED: readonly AclOperation[] = ['READ', 'WRITE', 'CREATE', 'DELETE', 'ALTER']
+const OPERATIONS_WITH_LETTER: readonly AclOperation[] = ['READ', 'WRITE', 'CREATE', 'DELETE', 'ALTER']
 const MOVES: Readonly<Record<string, readonly [number, number]>> = {
   ArrowUp: [-1, 0],
   ArrowDown: [1, 0],
@@ -30,7 +30,7 @@ export interface MatrixGridProps {
 /** One row for each principal, and one column for each resource. The arrow keys move between the cells. */
 export function MatrixGrid({ question: { names, resourceType }, rows, draft, onAsk }: MatrixGridProps) {
   const [focused, setFocused] = useState({ row: 0, column: 0 })
-  const letters = LETTERED.filter((operation) => OPERATIONS[resourceType].includes(operation))
+  const letters = OPERATIONS_WITH_LETTER.filter((operation) => OPERATIONS[resourceType].includes(operation))
   const users = rows.filter(({ isSuperUser }) => !isSuperUser)
   const isTabStop = (row: number, column: number) =>
     row === Math.min(focused.row, users.length - 1) && column === Math.min(focused.column, names.length - 1)
@@ -147,8 +147,8 @@ function Letters({
   readonly letters: readonly AclOperation[]
   readonly grants: readonly Grant[]
 }) {
-  const shown = grants.filter(({ operation }) => letters.includes(operation))
-  if (shown.length === 0)
+  const visibleGrants = grants.filter(({ operation }) => letters.includes(operation))
+  if (visibleGrants.length === 0)
     return (
       grants.length > 0 && (
         <span
@@ -161,7 +161,7 @@ function Letters({
         </span>
       )
     )
-  return shown.map((grant) => (
+  return visibleGrants.map((grant) => (
     <span
       key={grant.operation}
       className="acl-letter"

@@ -161,10 +161,13 @@ function columnsOf(resolve: QuotaResolver): readonly Column<EntityQuotas>[] {
           if (limit === null) return <span className="muted">–</span>
           const text = formatQuota(name, limit.value)
           if (entityKey(limit.source) === entityKey(entity)) return text
-          const own = values[name]
-          const replaced = own === undefined ? '' : `, which has priority over ${formatQuota(name, own)}`
+          const configuredValue = values[name]
+          const precedenceNote =
+            configuredValue === undefined
+              ? ''
+              : `, which has priority over ${formatQuota(name, configuredValue)}`
           return (
-            <span className="muted" title={`From ${entityText(limit.source)}${replaced}`}>
+            <span className="muted" title={`From ${entityText(limit.source)}${precedenceNote}`}>
               ({text})
             </span>
           )

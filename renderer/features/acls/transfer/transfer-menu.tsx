@@ -57,15 +57,15 @@ function ImportDialog({
 }) {
   const [text, setText] = useState('')
   const { acls, problem } = useMemo(() => readAcls(text), [text])
-  const known = new Set(existing.map(aclKey))
-  const missing = acls.filter((acl) => !known.has(aclKey(acl)))
-  const added = missing.slice(0, MAX_CHANGES)
+  const existingKeys = new Set(existing.map(aclKey))
+  const missing = acls.filter((acl) => !existingKeys.has(aclKey(acl)))
+  const newAcls = missing.slice(0, MAX_CHANGES)
   return (
     <ChangeDialog
       title="Import ACLs"
-      confirmLabel={added.length === 0 ? 'Add' : `Add ${plural(added.length, 'ACL')}`}
-      changes={added.map((acl) => ({ type: 'createAcl', acl }))}
-      problem={added.length === 0 ? 'The text contains no ACLs to add.' : null}
+      confirmLabel={newAcls.length === 0 ? 'Add' : `Add ${plural(newAcls.length, 'ACL')}`}
+      changes={newAcls.map((acl) => ({ type: 'createAcl', acl }))}
+      problem={newAcls.length === 0 ? 'The text contains no ACLs to add.' : null}
       onClose={onClose}
     >
       <TextArea
@@ -85,7 +85,7 @@ function ImportDialog({
             ` One import adds ${MAX_CHANGES} ACLs. Import the text again for the others.`}
         </p>
       )}
-      {added.length > 0 && <AclPreview label="ACLs to add" acls={added} />}
+      {newAcls.length > 0 && <AclPreview label="ACLs to add" acls={newAcls} />}
     </ChangeDialog>
   )
 }

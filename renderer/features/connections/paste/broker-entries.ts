@@ -16,18 +16,23 @@ export function brokerEntries(entries: Entries): Entries | null {
     const [address = '', name = ''] = listener.split('://').reverse()
     return { name, address: address.replace(/^:/, 'localhost:') }
   })
-  const chosen = listeners.findLast(({ address }) => THIS_MACHINE.test(address)) ?? listeners[0]
-  if (chosen === undefined) {
+  const selectedListener = listeners.findLast(({ address }) => THIS_MACHINE.test(address)) ?? listeners[0]
+  if (selectedListener === undefined) {
     const port = /(\d+):9092\b/.exec(valuesOf('.ports').join())?.[1]
     return port === undefined ? null : [['bootstrap.servers', `localhost:${port}`]]
   }
-  const mapped = valuesOf('listener.security.protocol.map').find((pair) => pair.startsWith(`${chosen.name}:`))
-  const protocol = mapped?.split(':')[1] ?? /^(SASL_)?(SSL|PLAINTEXT)$/.exec(chosen.name)?.[0] ?? 'PLAINTEXT'
+  const protocolMapping = valuesOf('listener.security.protocol.map').find((pair) =>
+    pair.startsWith(`${selectedListener.name}:`),
+  )
+  const protocol =
+    protocolMapping?.split(':')[1] ??
+    /^(SASL_)?(SSL|PLAINTEXT)$/.exec(selectedListener.name)?.[0] ??
+    'PLAINTEXT'
   return [
     [
       'bootstrap.servers',
       listeners
-        .filter(({ name }) => name === chosen.name)
+        .filter(({ name }) => name === selectedListener.name)
         .map(({ address }) => address)
         .join(),
     ],

@@ -16,7 +16,7 @@ export function readEntries(text: string): Entries {
   for (const read of readers) {
     const entries = read(text)
     if (entries.length > 0)
-      return entries.map(([name, value]) => [normalized(name), withDefaults(value.trim())])
+      return entries.map(([name, value]) => [normalizeName(name), withDefaults(value.trim())])
   }
   return []
 }
@@ -27,7 +27,7 @@ function withDefaults(value: string): string {
 }
 
 /** `SASL_MECHANISM`, `sasl-mechanism` and `sasl.mechanism` are the same setting. */
-function normalized(name: string): string {
+function normalizeName(name: string): string {
   return name.trim().toLowerCase().replaceAll(/[_-]/g, '.')
 }
 

@@ -23,7 +23,7 @@ export interface PastedSettings {
   readonly unused: readonly UnusedSetting[]
 }
 
-type Found = {
+type CollectedSettings = {
   bootstrapServers: string | null
   schemaRegistry: string | null
   security: Partial<ConnectionSecurity>
@@ -31,11 +31,11 @@ type Found = {
 }
 
 /** Reads one setting. Returns the reason if the connection cannot use its value. */
-type Reader = (value: string, found: Found) => string | undefined
+type Reader = (value: string, found: CollectedSettings) => string | undefined
 
 /** Returns the settings, or null if the text contains no bootstrap servers and no security settings. */
 export function readSettings(text: string): PastedSettings | null {
-  const found: Found = { bootstrapServers: null, schemaRegistry: null, security: {}, secrets: {} }
+  const found: CollectedSettings = { bootstrapServers: null, schemaRegistry: null, security: {}, secrets: {} }
   const eventHub = /Endpoint=sb:\/\/([^/;\s"]+)\/?;SharedAccessKeyName=[^\s"]+/.exec(text)
   const entries = eventHub === null ? readEntries(text) : eventHubEntries(eventHub[0], eventHub[1] ?? '')
   const unused: UnusedSetting[] = []
@@ -56,10 +56,10 @@ export function readSettings(text: string): PastedSettings | null {
 /** Matches a placeholder such as `{{ API_KEY }}` or `<password>`, even if it is quoted inside a longer value. */
 const PLACEHOLDER = /(?<=^|["':])(\$\{[\w.-]+\}|\{\{[\w -]+\}\}|<[\w -]+>)(?=$|["':])/g
 
-function readValue(key: string, value: string, found: Found): string | undefined {
-  const known = value.replaceAll(PLACEHOLDER, '')
-  const reason = READERS[key]?.(withPemLines(known), found)
-  return known === value ? reason : 'has a placeholder. Enter the value below'
+function readValue(key: string, value: string, found: CollectedSettings): string | undefined {
+  const withoutPlaceholders = value.replaceAll(PLACEHOLDER, '')
+  const reason = READERS[key]?.(withPemLines(withoutPlaceholders), found)
+  return withoutPlaceholders === value ? reason : 'has a placeholder. Enter the value below'
 }
 
 /** Restores the line breaks of PEM text, because a properties file removes or escapes them. */
@@ -74,7 +74,7 @@ function withPemLines(value: string): string {
 }
 
 /** rpk has no setting for the protocol, and the region of Amazon MSK is part of the host name. */
-function addImpliedSettings({ bootstrapServers, security }: Found, entries: Entries): void {
+function addImpliedSettings({ bootstrapServers, security }: CollectedSettings, entries: Entries): void {
   const hasTls = entries.some(([name, value]) => /(^|\.)tls\./.test(name) && value !== 'false')
   if (hasTls) security.protocol ??= security.mechanism === undefined ? 'SSL' : 'SASL_SSL'
   const region = /\.kafka(?:-serverless)?\.([\w-]+)\.amazonaws\./.exec(bootstrapServers ?? '')?.[1]
@@ -256,14 +256,14 @@ const READERS: Readonly<Record<string, Reader>> = {
 const KEYS = Object.keys(READERS).sort((a, b) => b.length - a.length)
 
 /** Prefixes of security and network settings. The connection may not work without these settings. */
-const IMPORTANT = /(^|\.)(sasl|ssl|tls|bearer|security|socks|proxy)\./
+const SECURITY_OR_NETWORK_SETTINGS = /(^|\.)(sasl|ssl|tls|bearer|security|socks|proxy)\./
 
 /** Loupe finds these values itself. */
-const DETECTED = /(store\.type|oauthbearer\.method|tls\.enabled|credentials\.source)$/
+const AUTO_DETECTED_SETTINGS = /(store\.type|oauthbearer\.method|tls\.enabled|credentials\.source)$/
 
 function reasonFor(name: string): string {
   if (/interceptor|(^|\.)(de)?serializer|callback\.handler/.test(name)) return 'only for Java'
-  return IMPORTANT.test(name) && !DETECTED.test(name)
+  return SECURITY_OR_NETWORK_SETTINGS.test(name) && !AUTO_DETECTED_SETTINGS.test(name)
     ? 'Loupe does not support this setting'
     : 'not needed for a connection'
 }

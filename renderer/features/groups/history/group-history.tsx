@@ -66,5 +66,5 @@ function messageOf({ history }: GroupHistoryProps['view'], error: Error | null):
   )
   return hasSamples
     ? null
-    : 'No samples in this time. Loupe takes one every 10 seconds while it is connected.'
+    : 'No samples in this period. Loupe takes one every 10 seconds while it is connected.'
 }

@@ -91,9 +91,9 @@ function HistoryLines({
   const lines = useMemo(() => {
     const lag = lineOf(points, 'lagRecords')
     const read = lineOf(points, 'readPerSecond')
-    const written = lineOf(points, 'writtenPerSecond')
+    const writeRateLine = lineOf(points, 'writtenPerSecond')
     const lagTop = topOf(lag)
-    const rateTop = topOf([...read, ...written])
+    const rateTop = topOf([...read, ...writeRateLine])
     const lagScale = { ...range, top: lagTop ?? 1 }
     const rateScale = { ...range, top: rateTop ?? 1 }
     return {
@@ -102,7 +102,7 @@ function HistoryLines({
       lag: linePath(lag, lagScale),
       lagArea: areaPath(lag, lagScale),
       read: linePath(read, rateScale),
-      written: linePath(written, rateScale),
+      written: linePath(writeRateLine, rateScale),
     }
   }, [points, range])
   return (
@@ -142,7 +142,7 @@ function topOf(points: readonly LinePoint[]): number | null {
 }
 
 /** Labels closer to the end of the axis would cover `now`. */
-const MAX_TICK_PART = 0.94
+const MAX_TICK_FRACTION = 0.94
 
 function Ticks({ range }: { readonly range: TimeRange }) {
   const { timeZone } = useSettings().settings
@@ -151,7 +151,7 @@ function Ticks({ range }: { readonly range: TimeRange }) {
   return (
     <div className="history-ticks" aria-hidden="true">
       {ticksMs
-        .filter((timeMs) => partOf(timeMs) < MAX_TICK_PART)
+        .filter((timeMs) => partOf(timeMs) < MAX_TICK_FRACTION)
         .map((timeMs) => (
           <span key={timeMs} style={{ '--x': partOf(timeMs) } as CSSProperties}>
             {format(timeMs)}

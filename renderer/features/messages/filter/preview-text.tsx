@@ -32,7 +32,7 @@ export const PreviewText = memo(function PreviewText({ payload, part, highlight 
       {(start > 0 || isExcerpt) && <Word>…</Word>}
       {/* Menus use this offset to find the JSON field at the pointer. The offset of an excerpt is unknown. */}
       <span data-start={isExcerpt ? undefined : start}>
-        {parts(text, { start, end }, { matches, isJson: kind === 'json' })}
+        {renderWithMatches(text, { start, end }, { matches, isJson: kind === 'json' })}
       </span>
       {isCut && <Word>…</Word>}
     </span>
@@ -47,35 +47,35 @@ function Word({ children }: { readonly children: ReactNode }) {
  * Marks the matches in the text and shows the punctuation of JSON in grey. The length of the text does not change,
  * because menus find JSON fields by their offset.
  */
-function parts(
+function renderWithMatches(
   text: string,
   { start, end }: Match,
   { matches, isJson }: { readonly matches: readonly Match[]; readonly isJson: boolean },
 ): readonly ReactNode[] {
-  const found: ReactNode[] = []
+  const nodes: ReactNode[] = []
   let at = start
   for (const match of matches) {
     if (match.end <= at || match.start >= end) continue
-    found.push(...plain(text, { start: at, end: match.start }, isJson))
-    found.push(<mark key={match.start}>{oneLine(text.slice(Math.max(at, match.start), match.end))}</mark>)
+    nodes.push(...renderPlainText(text, { start: at, end: match.start }, isJson))
+    nodes.push(<mark key={match.start}>{oneLine(text.slice(Math.max(at, match.start), match.end))}</mark>)
     at = match.end
   }
-  if (at < end) found.push(...plain(text, { start: at, end }, isJson))
-  return found
+  if (at < end) nodes.push(...renderPlainText(text, { start: at, end }, isJson))
+  return nodes
 }
 
-function plain(text: string, { start, end }: Match, isJson: boolean): readonly ReactNode[] {
+function renderPlainText(text: string, { start, end }: Match, isJson: boolean): readonly ReactNode[] {
   const part = oneLine(text.slice(start, end))
   if (!isJson) return [part]
-  const found: ReactNode[] = []
+  const nodes: ReactNode[] = []
   let at = 0
   for (const { index, 0: punctuation } of part.matchAll(PUNCTUATION)) {
-    if (index > at) found.push(part.slice(at, index))
-    found.push(<i key={start + index}>{punctuation}</i>)
+    if (index > at) nodes.push(part.slice(at, index))
+    nodes.push(<i key={start + index}>{punctuation}</i>)
     at = index + punctuation.length
   }
-  if (at < part.length) found.push(part.slice(at))
-  return found
+  if (at < part.length) nodes.push(part.slice(at))
+  return nodes
 }
 
 function oneLine(text: string): string {

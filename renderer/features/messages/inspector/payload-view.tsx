@@ -139,16 +139,16 @@ function ShortText({ payload, text }: { readonly payload: Payload; readonly text
     const parsed = payload.kind === 'json' ? parseJson(text) : null
     return parsed?.isOk === true ? formatJson(parsed.root) : null
   }, [payload.kind, text])
-  const shown = isPretty && pretty !== null ? pretty : text
-  const hasMatches = useFilterActions().highlight(shown, 'value').length > 0
+  const displayText = isPretty && pretty !== null ? pretty : text
+  const hasMatches = useFilterActions().highlight(displayText, 'value').length > 0
   return (
     <>
       {hasMatches ? (
         <span className="payload payload--block mono">
-          <Marked text={shown} />
+          <Marked text={displayText} />
         </span>
       ) : (
-        <PayloadText kind={payload.kind} text={shown} />
+        <PayloadText kind={payload.kind} text={displayText} />
       )}
       {pretty !== null && pretty !== text && (
         <Button variant="quiet" isSmall onClick={() => setPretty(!isPretty)}>

@@ -87,7 +87,7 @@ function DecodedFact({ payload }: { readonly payload: Payload }) {
       <button type="button" className="record-link" aria-expanded={isOpen} onClick={() => setOpen(!isOpen)}>
         why
       </button>
-      {isOpen && <p className="record-why">{whyDecoded(payload) ?? decoding.reason}</p>}
+      {isOpen && <p className="record-why">{decodingExplanation(payload) ?? decoding.reason}</p>}
     </Fact>
   )
 }
@@ -95,12 +95,14 @@ function DecodedFact({ payload }: { readonly payload: Payload }) {
 const SCHEMA_TYPES = { AVRO: 'Avro', JSON: 'JSON with a schema', PROTOBUF: 'Protobuf' } as const
 
 /** Returns null if the payload has no schema. */
-function whyDecoded({ undecodedReason, schema }: Payload): string | null {
+function decodingExplanation({ undecodedReason, schema }: Payload): string | null {
   if (schema === undefined) return undecodedReason
   const place = schema.isInHeader ? 'A header has' : 'The value starts with'
-  const found = `${place} the schema id ${schema.key}.`
-  if (undecodedReason !== null) return `${found} ${undecodedReason}`
-  return schema.type === null ? found : `${found} The registry has this schema, with the type ${schema.type}.`
+  const schemaIdText = `${place} the schema id ${schema.key}.`
+  if (undecodedReason !== null) return `${schemaIdText} ${undecodedReason}`
+  return schema.type === null
+    ? schemaIdText
+    : `${schemaIdText} The registry has this schema, with the type ${schema.type}.`
 }
 
 /** The subject and version of a payload with a schema. */

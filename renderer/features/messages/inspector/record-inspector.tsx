@@ -70,7 +70,7 @@ function LoadedRecord({
   if (query.data === undefined) return <div className="record-wait">{isLate && <Skeleton />}</div>
   const record = complete.data ?? query.data
   const isIncomplete = record.value.isPartial === true
-  const loading = isIncomplete ? 'The value is not loaded completely.' : null
+  const incompleteReason = isIncomplete ? 'The value is not loaded completely.' : null
   return (
     <div className="record">
       <div className="record-columns">
@@ -98,14 +98,14 @@ function LoadedRecord({
             actions={
               <>
                 <MenuButton position="bottom-end" label="Copy" entries={copyMenu(record)}>
-                  <Button isSmall disabledReason={loading}>
+                  <Button isSmall disabledReason={incompleteReason}>
                     Copy <ChevronDown size={12} />
                   </Button>
                 </MenuButton>
                 <Button
                   isSmall
                   icon={<CopyPlus size={13} />}
-                  disabledReason={loading}
+                  disabledReason={incompleteReason}
                   onClick={() => onEditAsNew(record)}
                 >
                   Edit as new

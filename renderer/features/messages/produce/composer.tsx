@@ -190,11 +190,11 @@ function useMessageForm({ topic, onSent }: ComposerProps) {
     setBlocked(problems)
     sender.setProblem(problems[0]?.message ?? null)
     if (problems.length > 0) return
-    const stored = await sender.send({ prepared: final, draft })
-    if (stored === null) return
+    const producedRecord = await sender.send({ prepared: final, draft })
+    if (producedRecord === null) return
     markSent(draft)
     setSeed(newSeed())
-    onSent(sentRow(final.record, stored))
+    onSent(sentRow(final.record, producedRecord))
   }
   const keyText = prepared.record.key.type === 'text' ? prepared.record.key.text : ''
   return {
@@ -208,9 +208,9 @@ function useMessageForm({ topic, onSent }: ComposerProps) {
     isBlockedByJson: blocked.length > 0 && blocked.every(({ isOnlyJson }) => isOnlyJson),
     submit: (mayBeInvalidJson?: boolean) => void submit(mayBeInvalidJson),
     sendAgain: async ({ record, sizeBytes }: (typeof sent.entries)[number]) => {
-      const stored =
+      const producedRecord =
         record === null ? null : await sender.send({ prepared: { record, sizeBytes }, draft: null })
-      if (stored !== null && record !== null) onSent(sentRow(record, stored))
+      if (producedRecord !== null && record !== null) onSent(sentRow(record, producedRecord))
     },
     suggest: draft.fillsTemplates
       ? (line: string, caret: number) =>
@@ -223,13 +223,13 @@ type MessageForm = ReturnType<typeof useMessageForm>
 
 /** The result of the last message. It is next to the Send button. */
 function Outcome({ sender }: { readonly sender: Sender }) {
-  const { stored } = sender
+  const { producedRecord } = sender
   return (
     <span className="produce-outcome" role="status">
-      {stored !== null && (
+      {producedRecord !== null && (
         <>
           <span className="produce-dot" aria-hidden="true" />
-          Stored in {formatDuration(Math.round(stored.elapsedMs))} by all in-sync replicas
+          Stored in {formatDuration(Math.round(producedRecord.elapsedMs))} by all in-sync replicas
         </>
       )}
     </span>

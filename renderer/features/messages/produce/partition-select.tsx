@@ -27,11 +27,11 @@ export interface PartitionSelectProps {
  */
 export function PartitionSelect(props: PartitionSelectProps) {
   const { partitionCount, value, onChange } = props
-  const ofKey = usePartitionOfKey(props)
+  const keyPartition = usePartitionOfKey(props)
   const byKey =
     props.keyInput.type === 'null'
       ? 'Any partition'
-      : `By key hash${typeof ofKey === 'number' ? ` → partition ${ofKey}` : ''}`
+      : `By key hash${typeof keyPartition === 'number' ? ` → partition ${keyPartition}` : ''}`
   return (
     <SelectField
       ariaLabel="Partition"

@@ -24,13 +24,13 @@ export interface PayloadModesProps {
 /** Selects text, empty or null. The menu also has hex digits and files. */
 export function PayloadModes({ what, mode, onChange }: PayloadModesProps) {
   const content = mode === 'hex' || mode === 'file' ? mode : 'text'
-  const shown: readonly PayloadMode[] = [content, 'empty', 'null']
+  const visibleModes: readonly PayloadMode[] = [content, 'empty', 'null']
   return (
     <span className="payload-modes">
       <Segmented
         label={`${what} is`}
         value={mode}
-        options={shown.map((value) => ({ value, label: MODE_LABELS[value] }))}
+        options={visibleModes.map((value) => ({ value, label: MODE_LABELS[value] }))}
         onChange={onChange}
       />
       <MenuButton

@@ -36,7 +36,7 @@ export function RunCharts({ run }: { readonly run: RunStatus }) {
     samples.length < 2
       ? 1_000
       : ((samples.at(-1)?.atMs ?? 0) - (samples[0]?.atMs ?? 0)) / (samples.length - 1)
-  const shared = {
+  const chartProps = {
     timeZone,
     crosshair,
     gapMs: intervalMs * GAP_SAMPLES,
@@ -49,12 +49,12 @@ export function RunCharts({ run }: { readonly run: RunStatus }) {
         <h3>
           Rate <span className="figure">{formatRate(samples.at(-1)?.ratePerSecond ?? 0)}</span>
         </h3>
-        <TimeSeriesChart label="Rate" unit="rec/s" data={rate} {...shared} />
+        <TimeSeriesChart label="Rate" unit="rec/s" data={rate} {...chartProps} />
         <h3>
           Latency <span className="muted">p50</span> {latencyText(run.latencyP50Ms)}{' '}
           <span className="muted">p99</span> {latencyText(run.latencyP99Ms)}
         </h3>
-        <TimeSeriesChart label="Latency" unit="ms" data={latency} {...shared} />
+        <TimeSeriesChart label="Latency" unit="ms" data={latency} {...chartProps} />
       </section>
       <PartitionBars run={run} />
     </>
@@ -74,8 +74,8 @@ function PartitionBars({
 }: {
   readonly run: RunStatus
 }) {
-  const most = Math.max(1, ...partitionCounts)
-  const shown = partitionCounts.slice(0, MAX_BARS)
+  const maxCount = Math.max(1, ...partitionCounts)
+  const visibleCounts = partitionCounts.slice(0, MAX_BARS)
   return (
     <section className="produce-section" aria-label="By partition">
       <header className="produce-section-bar">
@@ -85,13 +85,13 @@ function PartitionBars({
         </span>
       </header>
       <ul className="run-bars">
-        {shown.map((count, partition) => {
+        {visibleCounts.map((count, partition) => {
           const percent = storedCount === 0 ? 0 : Math.round((count / storedCount) * 100)
           return (
             <li key={partition} title={`Partition ${partition}: ${formatInteger(count)} records`}>
-              <span className="run-bar" style={{ height: `${(count / most) * 100}%` }} />
+              <span className="run-bar" style={{ height: `${(count / maxCount) * 100}%` }} />
               <span className="figure">
-                <b>{partition}</b> {shown.length <= 8 && `${percent} %`}
+                <b>{partition}</b> {visibleCounts.length <= 8 && `${percent} %`}
               </span>
             </li>
           )

@@ -71,8 +71,10 @@ function SchemaForm(
     if (latest !== undefined)
       onChange({ subject: next, version: latest.version, id: latest.id, message: null })
   }
-  const own = subjects.filter((name) => name.startsWith(`${topic}-`) || name === defaultSubject(topic, part))
-  const options = [...own, ...subjects.filter((name) => !own.includes(name))]
+  const topicSubjects = subjects.filter(
+    (name) => name.startsWith(`${topic}-`) || name === defaultSubject(topic, part),
+  )
+  const options = [...topicSubjects, ...subjects.filter((name) => !topicSubjects.includes(name))]
   return (
     // Focus the panel instead of the field, because focusing the field would open the subject list.
     <div className="schema-picker" data-autofocus tabIndex={-1}>
@@ -103,8 +105,9 @@ function SchemaForm(
             label: `${version} (id ${id})`,
           }))}
           onChange={(next) => {
-            const chosen = versions.data?.find(({ version }) => String(version) === next)
-            if (chosen !== undefined) onChange({ ...registered, version: chosen.version, id: chosen.id })
+            const selectedVersion = versions.data?.find(({ version }) => String(version) === next)
+            if (selectedVersion !== undefined)
+              onChange({ ...registered, version: selectedVersion.version, id: selectedVersion.id })
           }}
         />
       )}

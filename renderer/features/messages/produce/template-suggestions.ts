@@ -12,11 +12,14 @@ export function templateSuggestions(
   caret: number,
   context: Omit<TemplateContext, 'nowMs'>,
 ): Suggestions | null {
-  const open = line.lastIndexOf('{{', caret - 1)
-  const typed = open < 0 || line.slice(open, caret).includes('}}') ? null : line.slice(open + 2, caret)
+  const openBracesIndex = line.lastIndexOf('{{', caret - 1)
+  const typed =
+    openBracesIndex < 0 || line.slice(openBracesIndex, caret).includes('}}')
+      ? null
+      : line.slice(openBracesIndex + 2, caret)
   if (typed !== null && /[{}]/.test(typed)) return null
-  const start = typed === null ? caret : open + 2
-  const closing = /^\}{0,2}/.exec(line.slice(caret))?.[0].length ?? 0
+  const start = typed === null ? caret : openBracesIndex + 2
+  const closingBraceCount = /^\}{0,2}/.exec(line.slice(caret))?.[0].length ?? 0
   const items = TEMPLATE_VALUES.map(({ sample }) => {
     const expression = `{{${sample}}}`
     return {
@@ -25,7 +28,7 @@ export function templateSuggestions(
       insertText: typed === null ? expression : `${sample}}}`,
     }
   })
-  return { start, end: typed === null ? caret : caret + closing, items }
+  return { start, end: typed === null ? caret : caret + closingBraceCount, items }
 }
 
 /** Returns the entries in which a word starts with the typed text. Entries whose first word matches come first. */

@@ -30,11 +30,11 @@ export function useRun(topic: string): RunControl {
   const connectionId = useConnectionId()
   const { confirm } = useGuardedAction()
   const [problem, setProblem] = useState<string | null>(null)
-  const open = useCallback(
+  const openStream = useCallback(
     (signal: AbortSignal) => client.producing.watchRun({ connectionId, topic }, { signal }),
     [client, connectionId, topic],
   )
-  const run = useLatest(open).latest ?? null
+  const run = useLatest(openStream).latest ?? null
   const starting = useMutation({
     mutationFn: (input: Parameters<typeof client.producing.startRun>[0]) => client.producing.startRun(input),
   })

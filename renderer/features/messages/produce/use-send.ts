@@ -30,7 +30,7 @@ export interface Sender {
   readonly send: (request: SendRequest) => Promise<ProducedRecord | null>
   readonly cancel: () => void
   readonly isBusy: boolean
-  readonly stored: ProducedRecord | null
+  readonly producedRecord: ProducedRecord | null
   readonly problem: string | null
   /** Shows a problem that was found before sending. Null removes the last result. */
   readonly setProblem: (problem: string | null) => void
@@ -55,15 +55,15 @@ export function useSend(topic: string, sent: SentList): Sender {
       const confirmation = await confirm()
       if (confirmation === null) return null
       const input = { ...prepared.record, connectionId, topic, ...confirmation }
-      const stored = await produce.mutateAsync({ input, signal: abort.signal })
-      sent.add(sentEntryOf(prepared, { atMs: nowMs(), stored, problem: null, draft: null }))
-      setOutcome({ stored, problem: null })
-      return stored
+      const producedRecord = await produce.mutateAsync({ input, signal: abort.signal })
+      sent.add(sentEntryOf(prepared, { atMs: nowMs(), stored: producedRecord, problem: null, draft: null }))
+      setOutcome({ producedRecord, problem: null })
+      return producedRecord
     } catch (error) {
       const problem = abort.signal.aborted ? CANCELLED : errorMessage(error)
       if (error instanceof AppError && error.code === 'confirmation-required') confirmations.clear()
       sent.add(sentEntryOf(prepared, { atMs: nowMs(), stored: null, problem, draft }))
-      setOutcome({ stored: null, problem })
+      setOutcome({ producedRecord: null, problem })
       return null
     } finally {
       sending.current = null
@@ -74,13 +74,13 @@ export function useSend(topic: string, sent: SentList): Sender {
     send,
     cancel: () => sending.current?.abort(),
     isBusy: produce.isPending,
-    setProblem: (problem) => setOutcome({ stored: null, problem }),
+    setProblem: (problem) => setOutcome({ producedRecord: null, problem }),
   }
 }
 
-type Outcome = Pick<Sender, 'stored' | 'problem'>
+type Outcome = Pick<Sender, 'producedRecord' | 'problem'>
 
-const NO_OUTCOME: Outcome = { stored: null, problem: null }
+const NO_OUTCOME: Outcome = { producedRecord: null, problem: null }
 
 /** Asks for the confirmation that the connection requires. Asks only once for each topic. */
 function useConfirmedTopic(connectionId: ConnectionId, topic: string) {
@@ -90,7 +90,7 @@ function useConfirmedTopic(connectionId: ConnectionId, topic: string) {
     if (!confirmations.has(name)) {
       const answer = await confirm({
         title: 'Produce records',
-        description: `Messages that you send are written to ${topic}. This cannot be undone. Loupe asks once, until the page closes.`,
+        description: `Messages that you send are written to ${topic}. This cannot be undone. Loupe asks once per topic and session.`,
         confirmLabel: 'Produce',
         objectName: topic,
       })

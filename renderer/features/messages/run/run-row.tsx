@@ -72,12 +72,12 @@ export function RunRow(props: RunRowProps) {
 /** Continues a scan that was stopped or has reached its limit. */
 function ReadMore({ scan, isFiltered, histogram }: RunRowProps) {
   const { model, input } = scan
-  const left = histogram === null ? null : Math.max(0, histogram.recordCount - model.scannedRecords)
+  const remainingCount = histogram === null ? null : Math.max(0, histogram.recordCount - model.scannedRecords)
   const isShort = isFiltered && input?.readLimit !== null && model.end === 'limit'
   if (isShort) {
     return (
       <Button onClick={scan.readMore}>
-        Search {left === null ? 'the rest' : `${formatInteger(left)} more`}
+        Search {remainingCount === null ? 'the rest' : `${formatInteger(remainingCount)} more`}
       </Button>
     )
   }
@@ -110,8 +110,10 @@ function LiveStrip({ scan, isFiltered }: RunRowProps) {
   const bars = useMemo(() => liveBars(scan.samples), [scan.samples])
   const isRead = useMemo(() => bars?.counts.map(() => true) ?? NO_BARS, [bars])
   if (bars === null) return <span className="fill" />
-  const shown: TimeBars = bars
-  return <TimeStrip bars={shown} isRead={isRead} matches={isFiltered ? bars.matches : []} onLimit={null} />
+  const visibleBars: TimeBars = bars
+  return (
+    <TimeStrip bars={visibleBars} isRead={isRead} matches={isFiltered ? bars.matches : []} onLimit={null} />
+  )
 }
 
 /** `2 480 rec/s · 38 records behind`. */
@@ -149,7 +151,7 @@ function lagText(behind: number): string {
 function ReadProgress({ scan, histogram }: RunRowProps) {
   const { model, state, input } = scan
   const read = formatInteger(model.scannedRecords)
-  const whole = histogram === null ? null : Math.max(histogram.recordCount, model.scannedRecords)
+  const totalCount = histogram === null ? null : Math.max(histogram.recordCount, model.scannedRecords)
   if (state === 'idle' || (state === 'failed' && model.scannedRecords === 0)) return ''
   if (model.end === 'end') {
     const { length: partitionCount } = model.partitions
@@ -158,9 +160,11 @@ function ReadProgress({ scan, histogram }: RunRowProps) {
       return `${read} read, ${partitionCount - failedCount} of ${plural(partitionCount, 'partition')}`
     return model.scannedRecords === 0 ? '' : `All ${read} read`
   }
-  if (whole === null) return `${read} read`
+  if (totalCount === null) return `${read} read`
   const total =
-    input?.readLimit === null || state !== 'running' ? whole : Math.min(whole, input?.readLimit ?? whole)
+    input?.readLimit === null || state !== 'running'
+      ? totalCount
+      : Math.min(totalCount, input?.readLimit ?? totalCount)
   const progress = `${read} of ${formatInteger(total)} read`
   const leftMs = (model.elapsedMs * (total - model.scannedRecords)) / Math.max(1, model.scannedRecords)
   const isLong = state === 'running' && model.elapsedMs > MIN_ESTIMATE_MS && leftMs >= 1_000

@@ -16,12 +16,12 @@ export function readBars(
   { readCount, order }: { readonly readCount: number; readonly order: 'newest' | 'oldest' },
 ): readonly boolean[] {
   const isRead = counts.map(() => false)
-  let left = readCount
-  for (let step = 0; step < counts.length && left > 0; step += 1) {
+  let remainingCount = readCount
+  for (let step = 0; step < counts.length && remainingCount > 0; step += 1) {
     const bar = order === 'newest' ? counts.length - 1 - step : step
     const count = counts[bar] ?? 0
-    if (count > 0) isRead[bar] = left >= count / 2
-    left -= count
+    if (count > 0) isRead[bar] = remainingCount >= count / 2
+    remainingCount -= count
   }
   return isRead
 }
@@ -69,22 +69,22 @@ const MIN_MATCH_HEIGHT = 4
  * bar.
  */
 export function recordPath(counts: readonly number[], isIncluded: (bar: number) => boolean): string {
-  const most = Math.max(1, ...counts)
+  const maxCount = Math.max(1, ...counts)
   return counts
     .map((count, bar) => {
       if (count <= 0 || !isIncluded(bar)) return ''
-      return rectangle(bar, BASE_LINE, -Math.max(1, Math.round((count / most) * MAX_HEIGHT)))
+      return rectangle(bar, BASE_LINE, -Math.max(1, Math.round((count / maxCount) * MAX_HEIGHT)))
     })
     .join('')
 }
 
 /** Returns the SVG path of the matches, below the line. */
 export function matchPath(matches: readonly number[]): string {
-  const most = Math.max(1, ...matches)
+  const maxCount = Math.max(1, ...matches)
   return matches
     .map((count, bar) => {
       if (count <= 0) return ''
-      const height = Math.round((count / most) * (MAX_MATCH_HEIGHT - MIN_MATCH_HEIGHT)) + MIN_MATCH_HEIGHT
+      const height = Math.round((count / maxCount) * (MAX_MATCH_HEIGHT - MIN_MATCH_HEIGHT)) + MIN_MATCH_HEIGHT
       return rectangle(bar, BASE_LINE + 1, height)
     })
     .join('')

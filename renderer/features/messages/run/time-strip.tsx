@@ -91,12 +91,12 @@ const StripPicture = memo(function StripPicture({ bars, isRead, matches }: Omit<
     }),
     [counts, isRead],
   )
-  const found = useMemo(() => matchPath(matches), [matches])
+  const matchesPath = useMemo(() => matchPath(matches), [matches])
   return (
     <svg viewBox={`0 0 ${counts.length * BAR_STEP} 27`} preserveAspectRatio="none" aria-hidden="true">
       <path className="time-strip-unread" d={paths.unread} />
       <path className="time-strip-read" d={paths.read} />
-      <path className="time-strip-matches" d={found} />
+      <path className="time-strip-matches" d={matchesPath} />
     </svg>
   )
 })
@@ -142,9 +142,9 @@ function describeBars({
   const [first, last] = [Math.min(...selection), Math.max(...selection)]
   const sum = (values: readonly number[]) =>
     values.slice(first, last + 1).reduce((total, value) => total + value, 0)
-  const found = sum(matches)
+  const matchCount = sum(matches)
   const time = `${formatDateTime(fromMs, timeZone)} to ${formatDateTime(toMs, timeZone)}`
-  return `${time}: about ${plural(sum(bars.counts), 'record')}${found > 0 ? `, ${formatInteger(found)} found` : ''}`
+  return `${time}: about ${plural(sum(bars.counts), 'record')}${matchCount > 0 ? `, ${formatInteger(matchCount)} found` : ''}`
 }
 
 function clamp(bar: number, last: number): number {

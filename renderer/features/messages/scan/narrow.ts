@@ -18,17 +18,20 @@ export function matchingRows(
   next: ScanInput,
 ): MatchingRows | null {
   if (next.predicate !== before.predicate && next.predicate !== '') return null
-  const known = new Set(before.filters.map((filter) => JSON.stringify(filter)))
-  const wanted = new Set(next.filters.map((filter) => JSON.stringify(filter)))
-  const tests = next.filters.filter((filter) => !known.has(JSON.stringify(filter))).map(compileRowTest)
-  let isComplete = next.predicate === before.predicate && [...known].every((filter) => wanted.has(filter))
-  const kept = rows.filter((row) => {
+  const previousFilters = new Set(before.filters.map((filter) => JSON.stringify(filter)))
+  const nextFilters = new Set(next.filters.map((filter) => JSON.stringify(filter)))
+  const tests = next.filters
+    .filter((filter) => !previousFilters.has(JSON.stringify(filter)))
+    .map(compileRowTest)
+  let isComplete =
+    next.predicate === before.predicate && [...previousFilters].every((filter) => nextFilters.has(filter))
+  const keptRows = rows.filter((row) => {
     const results = tests.map((test) => test(row))
     if (results.includes(false)) return false
     if (results.includes(null)) isComplete = false
     return !results.includes(null)
   })
-  return { rows: kept, isComplete }
+  return { rows: keptRows, isComplete }
 }
 
 /** The state for continuing a scan with added conditions: the matches so far, and the unread ranges. */
@@ -64,10 +67,10 @@ export function continueNarrowed(model: ScanModel, before: ScanInput, next: Scan
 export function continueLive(model: ScanModel, before: ScanInput, next: ScanInput): Continuation | null {
   const nextOffsets = new Map(model.rest.map(({ partition, from }) => [partition, from]))
   // The next scan reads later rows again.
-  const returned = model.rows.filter(
+  const returnedRows = model.rows.filter(
     ({ partition, offset }) => offset < (nextOffsets.get(partition) ?? Number.POSITIVE_INFINITY),
   )
-  const matching = matchingRows(returned, before, next)
+  const matching = matchingRows(returnedRows, before, next)
   if (matching === null || model.rest.length === 0) return null
   const { rows } = matching
   return {

@@ -32,14 +32,14 @@ const UNKNOWN: KnownTexts = { texts: [], isComplete: false }
  * can contain the searched text.
  */
 function textsOf(row: RecordPreview, target: FilterTarget, isSearch: boolean): KnownTexts {
-  const known = (text: string | number): KnownTexts => ({ texts: [String(text)], isComplete: true })
+  const completeText = (text: string | number): KnownTexts => ({ texts: [String(text)], isComplete: true })
   switch (target.type) {
     case 'partition':
-      return known(row.partition)
+      return completeText(row.partition)
     case 'offset':
-      return known(row.offset)
+      return completeText(row.offset)
     case 'time':
-      return known(row.timestampMs)
+      return completeText(row.timestampMs)
     case 'key':
     case 'value':
       return payloadTexts(row[target.type], isSearch)

@@ -41,7 +41,7 @@ export interface ScanModel {
   readonly before: Totals
 }
 
-const NOTHING: Totals = {
+const ZERO_TOTALS: Totals = {
   rowCount: 0,
   scannedRecords: 0,
   matchedRecords: 0,
@@ -60,7 +60,7 @@ export const EMPTY_SCAN: ScanModel = {
   end: null,
   rest: [],
   restRowCount: 0,
-  before: NOTHING,
+  before: ZERO_TOTALS,
 }
 
 /** Returns the model after the events. */
@@ -69,18 +69,18 @@ export function applyEvents(
   events: readonly ScanEvent[],
   input: Pick<ScanInput, 'from'>,
 ): ScanModel {
-  const found = events.flatMap((event) => (event.type === 'records' ? event.records : []))
-  let next = found.length === 0 ? model : withRows(model, found, input)
+  const newRows = events.flatMap((event) => (event.type === 'records' ? event.records : []))
+  let next = newRows.length === 0 ? model : withRows(model, newRows, input)
   let rowCount = model.rows.length
   for (const event of events) {
     if (event.type === 'records') rowCount += event.records.length
     else if (event.type === 'progress') {
       const { before } = next
-      const named = new Set(event.partitions.map(({ partition }) => partition))
+      const reportedPartitions = new Set(event.partitions.map(({ partition }) => partition))
       next = {
         ...next,
         partitions: [
-          ...next.partitions.filter(({ partition }) => !named.has(partition)),
+          ...next.partitions.filter(({ partition }) => !reportedPartitions.has(partition)),
           ...event.partitions,
         ],
         scannedRecords: before.scannedRecords + event.scannedRecords,
@@ -117,18 +117,18 @@ export function recordsBehind(
 
 /** Returns the batches that could not be decoded in all runs. */
 export function skippedBatches({ partitions, before }: ScanModel): readonly SkippedPartition[] {
-  const found = new Map(before.skipped.map((one) => [one.partition, one]))
+  const skippedByPartition = new Map(before.skipped.map((one) => [one.partition, one]))
   for (const { partition, skipped } of partitions) {
     if (skipped === null) continue
-    const earlier = found.get(partition)
-    found.set(partition, {
+    const earlier = skippedByPartition.get(partition)
+    skippedByPartition.set(partition, {
       ...skipped,
       ...earlier,
       partition,
       batchCount: skipped.batchCount + (earlier?.batchCount ?? 0),
     })
   }
-  return [...found.values()].sort((a, b) => a.partition - b.partition)
+  return [...skippedByPartition.values()].sort((a, b) => a.partition - b.partition)
 }
 
 /** Returns the partitions that could not be read completely. */

@@ -21,7 +21,7 @@ export interface DraftEditorProps {
 const MAX_LISTED_VERSIONS = 20
 
 /** The version number that turns off the diff. */
-const HIDDEN = 0
+const NO_DIFF = 0
 
 const asVersion = (value: unknown) => (typeof value === 'number' ? value : null)
 
@@ -29,11 +29,11 @@ const asVersion = (value: unknown) => (typeof value === 'number' ? value : null)
 export function DraftEditor({ ref, versions, evolution }: DraftEditorProps) {
   const { draft, nextVersion, latest, setText } = evolution
   const [chosen, setChosen] = usePageState<number | null>('changes-since', null, asVersion)
-  const earlier =
-    chosen === HIDDEN ? undefined : (versions.find(({ version }) => version === chosen) ?? latest)
+  const baseVersion =
+    chosen === NO_DIFF ? undefined : (versions.find(({ version }) => version === chosen) ?? latest)
   const earlierValue = useMemo(
-    () => (earlier === undefined ? undefined : readableText(earlier.type, earlier.text)),
-    [earlier],
+    () => (baseVersion === undefined ? undefined : readableText(baseVersion.type, baseVersion.text)),
+    [baseVersion],
   )
   const problems = useMemo(() => draftProblems(evolution), [evolution])
   const changes = validCheckOf(evolution)?.changes
@@ -41,15 +41,15 @@ export function DraftEditor({ ref, versions, evolution }: DraftEditorProps) {
     ...versions.slice(0, MAX_LISTED_VERSIONS).map(({ version }) => ({
       id: String(version),
       label: `Changes since version ${version}`,
-      isChecked: earlier?.version === version,
+      isChecked: baseVersion?.version === version,
       onSelect: () => setChosen(version),
     })),
     'divider',
     {
       id: 'none',
       label: 'No changes',
-      isChecked: earlier === undefined,
-      onSelect: () => setChosen(HIDDEN),
+      isChecked: baseVersion === undefined,
+      onSelect: () => setChosen(NO_DIFF),
     },
   ]
   return (
@@ -63,7 +63,7 @@ export function DraftEditor({ ref, versions, evolution }: DraftEditorProps) {
         {versions.length > 0 && (
           <MenuButton position="bottom-end" label="Marked changes" entries={entries}>
             <Button variant="quiet" isSmall>
-              {earlier === undefined ? 'Changes hidden' : `Changes since version ${earlier.version}`}
+              {baseVersion === undefined ? 'Changes hidden' : `Changes since version ${baseVersion.version}`}
               <ChevronDown size={13} aria-hidden="true" />
             </Button>
           </MenuButton>

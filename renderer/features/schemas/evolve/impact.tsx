@@ -37,7 +37,7 @@ function RecordImpact({ subject, evolution }: Omit<ImpactProps, 'usage'>) {
   const connectionId = useConnectionId()
   const { check, isStored } = evolution
   const draft = check?.draft
-  const open = useCallback(
+  const openStream = useCallback(
     (signal: AbortSignal) =>
       draft === undefined
         ? emptyStream()
@@ -45,7 +45,7 @@ function RecordImpact({ subject, evolution }: Omit<ImpactProps, 'usage'>) {
     [client, connectionId, subject, draft],
   )
   const isValid = check?.result.type === 'valid'
-  const { latest, state, error } = useStream(open, { capacity: 1, isEnabled: isStored && isValid })
+  const { latest, state, error } = useStream(openStream, { capacity: 1, isEnabled: isStored && isValid })
   if (!isStored || !isValid) return null
   const isOld = !evolution.isCurrent || (state === 'open' && latest === undefined)
   return (

@@ -23,12 +23,12 @@ export function LevelTable({ evolution, goTo }: VerdictProps) {
       </thead>
       <tbody>
         {SHOWN_LEVELS.map((name) => {
-          const found = levels.find((one) => one.level === name)
+          const levelCheck = levels.find((one) => one.level === name)
           return (
-            found !== undefined && (
+            levelCheck !== undefined && (
               <LevelRow
                 key={name}
-                found={found}
+                found={levelCheck}
                 isInForce={name === level}
                 evolution={evolution}
                 goTo={goTo}

@@ -50,7 +50,7 @@ export function FormField({ label, schema, node, onRemove, ...props }: FormField
             ariaLabel={`Type of ${path}`}
             width={112}
             value={String(index)}
-            options={types.map((one, branch) => ({ value: String(branch), label: labelOf(one) }))}
+            options={types.map((fieldType, branch) => ({ value: String(branch), label: labelOf(fieldType) }))}
             onChange={(branch) => select(Number(branch))}
           />
         )}

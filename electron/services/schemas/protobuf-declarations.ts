@@ -5,20 +5,21 @@ import { type ProtoToken, protoTokens } from '#broker/serde/protobuf/proto-token
  * Returns the character offset of a declaration, or null. `path` lists nested message names, then a field number or
  * oneof name: `#/Order/Address/3`.
  */
-export function findProtobufPlace(text: string, path: string): number | null {
+export function findDeclarationOffset(text: string, path: string): number | null {
   const [last = '', ...outer] = path.split('/').slice(1).reverse()
   const messages = outer.reverse()
   /** The names of the enclosing blocks. Null for blocks other than `message`, such as `oneof`. */
-  const open: (string | null)[] = []
+  const enclosingBlocks: (string | null)[] = []
   let statement: ProtoToken[] = []
   for (const { text: token, offset } of protoTokens(text)) {
-    if (token === '}') open.pop()
+    if (token === '}') enclosingBlocks.pop()
     else if (token === '{' || token === ';') {
-      const isHere = open.filter((name) => name !== null).join('/') === messages.join('/')
-      const found = isHere ? findInStatement(statement, last) : null
+      const isInTargetMessage =
+        enclosingBlocks.filter((name) => name !== null).join('/') === messages.join('/')
+      const found = isInTargetMessage ? findInStatement(statement, last) : null
       if (found !== null) return found
       const [keyword, name] = statement
-      if (token === '{') open.push(keyword?.text === 'message' ? (name?.text ?? null) : null)
+      if (token === '{') enclosingBlocks.push(keyword?.text === 'message' ? (name?.text ?? null) : null)
     }
     if (token === '{' || token === ';' || token === '}') statement = []
     else statement.push({ text: token, offset })

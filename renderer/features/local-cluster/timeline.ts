@@ -4,7 +4,7 @@ import { plural } from '../../lib/format-number.ts'
 import type { StateTone } from '../../ui/badge.tsx'
 
 /** Events within this time belong to the same entry. The cluster is checked every 100 ms after a failure. */
-const SAME_MOMENT_MS = 50
+const SAME_ENTRY_MS = 50
 
 /** A text with broker ids. The page shows the ids as chips. */
 export type TextWithBrokers = readonly (string | number)[]
@@ -18,7 +18,7 @@ export interface PartitionChange {
   readonly partitions: string
 }
 
-export interface Moment {
+export interface TimelineEntry {
   /** Sequence number of the first event. */
   readonly id: number
   readonly timeMs: number
@@ -33,10 +33,10 @@ export interface Moment {
 type Change<Kind extends ClusterChange['kind']> = Extract<ClusterChange, { readonly kind: Kind }>
 
 /** Returns the timeline entries, oldest first. `nodeNameOf` returns for example `Broker 3`. */
-export function momentsOf(
+export function buildTimeline(
   events: readonly ClusterEvent[],
   nodeNameOf: (nodeId: number) => string,
-): readonly Moment[] {
+): readonly TimelineEntry[] {
   return groupEvents(events).map((group) => describe(group, nodeNameOf))
 }
 
@@ -45,7 +45,7 @@ function groupEvents(events: readonly ClusterEvent[]): readonly (readonly Cluste
   for (const event of events) {
     const group = groups.at(-1)
     const last = group?.at(-1)
-    const isSameTime = last !== undefined && event.timeMs - last.timeMs <= SAME_MOMENT_MS
+    const isSameTime = last !== undefined && event.timeMs - last.timeMs <= SAME_ENTRY_MS
     // Each node event gets its own entry. Consecutive ISR shrinks, or expansions, share an entry even if they are
     // further apart.
     const isJoined =
@@ -82,7 +82,7 @@ interface Part {
   readonly isMajor?: boolean
 }
 
-function describe(events: readonly ClusterEvent[], nodeNameOf: (nodeId: number) => string): Moment {
+function describe(events: readonly ClusterEvent[], nodeNameOf: (nodeId: number) => string): TimelineEntry {
   const changes = events.map(({ what }) => what)
   const [main, ...others] = [
     ...changes.flatMap((what) => (what.kind === 'node' ? [nodePart(what, nodeNameOf)] : [])),
@@ -119,20 +119,20 @@ function brokerPart({ brokerId, change }: Change<'broker'>): Part {
 
 function leaderParts(changes: readonly ClusterChange[]): readonly Part[] {
   const leaders = changes.filter((what) => what.kind === 'leader')
-  const elected = leaders.filter(({ to }) => to >= 0)
-  const lost = leaders.filter(({ to }) => to < 0)
+  const elections = leaders.filter(({ to }) => to >= 0)
+  const leaderLosses = leaders.filter(({ to }) => to < 0)
   const available = changes.filter(({ kind }) => kind === 'available')
   const parts: Part[] = []
-  if (elected.length > 0) {
-    const title = `${plural(elected.length, 'leader')} elected`
-    parts.push({ tone: 'good', title, text: [title], detail: countsByBroker(elected), isMajor: true })
+  if (elections.length > 0) {
+    const title = `${plural(elections.length, 'leader')} elected`
+    parts.push({ tone: 'good', title, text: [title], detail: countsByBroker(elections), isMajor: true })
   }
   if (available.length > 0) {
     const title = `${plural(available.length, 'partition has its', 'partitions have their')} leader again`
     parts.push({ tone: 'good', title, text: [title], isMajor: true })
   }
-  if (lost.length > 0) {
-    const title = `${plural(lost.length, 'partition has', 'partitions have')} no leader`
+  if (leaderLosses.length > 0) {
+    const title = `${plural(leaderLosses.length, 'partition has', 'partitions have')} no leader`
     parts.push({ tone: 'bad', title, text: [title], isMajor: true })
   }
   return parts
@@ -151,12 +151,19 @@ function countsByBroker(elected: readonly Change<'leader'>[]): TextWithBrokers {
 
 /** The groups that have a new coordinator. */
 function coordinatorParts(changes: readonly ClusterChange[]): readonly Part[] {
-  const moved = changes.filter((what) => what.kind === 'coordinator')
-  const [first] = moved
+  const coordinatorMoves = changes.filter((what) => what.kind === 'coordinator')
+  const [first] = coordinatorMoves
   if (first === undefined) return []
-  if (moved.length > 1) {
-    const title = `${plural(moved.length, 'group')} can commit offsets again`
-    return [{ tone: 'good', title, text: [title], detail: [moved.map(({ groupId }) => groupId).join(', ')] }]
+  if (coordinatorMoves.length > 1) {
+    const title = `${plural(coordinatorMoves.length, 'group')} can commit offsets again`
+    return [
+      {
+        tone: 'good',
+        title,
+        text: [title],
+        detail: [coordinatorMoves.map(({ groupId }) => groupId).join(', ')],
+      },
+    ]
   }
   const title = `${first.groupId} can commit offsets again`
   const from = first.from < 0 ? [] : [' from ', first.from]

@@ -6,44 +6,50 @@ import { cx } from '../../lib/cx.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { formatIso, formatTimeOfDay } from '../../lib/format-time.ts'
 import { StateDot } from '../../ui/badge.tsx'
-import type { Moment, PartitionChange, TextWithBrokers } from './moments.ts'
 import type { NextFailure } from './next-failure.ts'
+import type { PartitionChange, TextWithBrokers, TimelineEntry } from './timeline.ts'
 
-export interface MomentListProps {
-  readonly moments: readonly Moment[]
+export interface FailureTimelineProps {
+  readonly timeline: readonly TimelineEntry[]
   /** Time of the failure. */
   readonly startMs: number
   /** The id of the highlighted entry, or null. */
-  readonly markedId: number | null
-  readonly onMark: (id: number | null) => void
-  readonly next: NextFailure | null
+  readonly highlightedId: number | null
+  readonly onHighlight: (id: number | null) => void
+  readonly currentState: NextFailure | null
 }
 
 /**
  * The timeline of a failure, oldest first. Expand an entry to see the affected partitions. The last line is the current
  * state.
  */
-export function MomentList({ moments, startMs, markedId, onMark, next }: MomentListProps) {
+export function FailureTimeline({
+  timeline,
+  startMs,
+  highlightedId,
+  onHighlight,
+  currentState,
+}: FailureTimelineProps) {
   return (
     <ol className="moments" aria-label="Events of the failure">
-      {moments.map((moment) => (
-        <MomentItem
-          key={moment.id}
-          moment={moment}
+      {timeline.map((entry) => (
+        <TimelineItem
+          key={entry.id}
+          entry={entry}
           startMs={startMs}
-          isMarked={moment.id === markedId}
-          onMark={onMark}
+          isHighlighted={entry.id === highlightedId}
+          onHighlight={onHighlight}
         />
       ))}
-      {next !== null && (
+      {currentState !== null && (
         <li>
           <div className="moment">
             <span />
             <span>now</span>
-            <StateDot tone={next.tone} label="" />
-            <strong className="truncate">{next.title}</strong>
-            <span className="secondary truncate" title={next.text}>
-              {next.text}
+            <StateDot tone={currentState.tone} label="" />
+            <strong className="truncate">{currentState.title}</strong>
+            <span className="secondary truncate" title={currentState.text}>
+              {currentState.text}
             </span>
           </div>
         </li>
@@ -52,17 +58,17 @@ export function MomentList({ moments, startMs, markedId, onMark, next }: MomentL
   )
 }
 
-interface MomentItemProps {
-  readonly moment: Moment
+interface TimelineItemProps {
+  readonly entry: TimelineEntry
   readonly startMs: number
-  readonly isMarked: boolean
-  readonly onMark: (id: number | null) => void
+  readonly isHighlighted: boolean
+  readonly onHighlight: (id: number | null) => void
 }
 
-function MomentItem({ moment, startMs, isMarked, onMark }: MomentItemProps) {
+function TimelineItem({ entry, startMs, isHighlighted, onHighlight }: TimelineItemProps) {
   const { timeZone } = useSettings().settings
   const [isOpen, setIsOpen] = useState(false)
-  const { id, timeMs, tone, title, detail, partitionChanges } = moment
+  const { id, timeMs, tone, title, detail, partitionChanges } = entry
   const offsetMs = timeMs - startMs
   const content = (
     <>
@@ -79,13 +85,13 @@ function MomentItem({ moment, startMs, isMarked, onMark }: MomentItemProps) {
     </>
   )
   return (
-    <li onPointerEnter={() => onMark(id)} onPointerLeave={() => onMark(null)}>
+    <li onPointerEnter={() => onHighlight(id)} onPointerLeave={() => onHighlight(null)}>
       {partitionChanges.length === 0 ? (
-        <div className={cx('moment', isMarked && 'marked')}>{content}</div>
+        <div className={cx('moment', isHighlighted && 'marked')}>{content}</div>
       ) : (
         <button
           type="button"
-          className={cx('moment', isMarked && 'marked')}
+          className={cx('moment', isHighlighted && 'marked')}
           aria-expanded={isOpen}
           onClick={() => setIsOpen(!isOpen)}
         >
@@ -120,8 +126,8 @@ function PartitionLine({ change: { kind, from, to, partitions } }: { readonly ch
 }
 
 function Brokers({ ids }: { readonly ids: readonly number[] }) {
-  const known = ids.filter((id) => id >= 0)
-  return known.length === 0 ? 'none' : known.map((id) => <BrokerChip key={id} id={id} />)
+  const brokerIds = ids.filter((id) => id >= 0)
+  return brokerIds.length === 0 ? 'none' : brokerIds.map((id) => <BrokerChip key={id} id={id} />)
 }
 
 /** A text with broker ids as chips. */
