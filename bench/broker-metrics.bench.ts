@@ -56,7 +56,7 @@ export async function run(): Promise<readonly Metric[] | null> {
       metrics.push({
         metric: `metrics in the CPU profile of a broker, ${name}`,
         unit: '%',
-        value: shareOfMetrics(await profileWorker(load)),
+        value: metricsCpuPercent(await profileWorker(load)),
         budget: 1,
       })
     }
@@ -193,15 +193,15 @@ async function profileWorker(task: () => Promise<void>): Promise<Profiler.Profil
 }
 
 /** The percentage of non-idle profiler samples that fall in the metrics code, including the functions that it calls. */
-function shareOfMetrics({ nodes }: Profiler.Profile): number {
-  const called = new Set<number>()
+function metricsCpuPercent({ nodes }: Profiler.Profile): number {
+  const metricsNodeIds = new Set<number>()
   let busyCount = 0
   let metricsCount = 0
   for (const { id, callFrame, hitCount = 0, children = [] } of nodes) {
     if (callFrame.functionName !== '(idle)') busyCount += hitCount
-    if (!called.has(id) && !METRICS_CODE.test(callFrame.url)) continue
+    if (!metricsNodeIds.has(id) && !METRICS_CODE.test(callFrame.url)) continue
     metricsCount += hitCount
-    for (const child of children) called.add(child)
+    for (const child of children) metricsNodeIds.add(child)
   }
   return (100 * metricsCount) / busyCount
 }

@@ -183,11 +183,11 @@ async function measureSampling(store: HistoryStore): Promise<Metric> {
   let last = await sample(null)
   const beforeIdle = process.cpuUsage()
   await new Promise<void>((resolve) => void setTimeout(resolve, IDLE_MS))
-  const idleCpuPart = cpuMsSince(beforeIdle) / IDLE_MS
+  const idleCpuFraction = cpuMsSince(beforeIdle) / IDLE_MS
   const previousUsage = process.cpuUsage()
   const startedAtMs = performance.now()
   for (let index = 0; index < SWEEP_COUNT; index++) last = await sample(last)
-  const cpuMs = cpuMsSince(previousUsage) - idleCpuPart * (performance.now() - startedAtMs)
+  const cpuMs = cpuMsSince(previousUsage) - idleCpuFraction * (performance.now() - startedAtMs)
   await client.close()
   await cluster.stop()
   return {

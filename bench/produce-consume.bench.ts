@@ -74,8 +74,8 @@ async function compareConsumers(bench: Bench, load: RecordFile): Promise<readonl
   )
   await bench.createTopic('spread', 4)
   await runProcess('kcat', [...PRODUCE, '-b', bootstrap, '-t', 'spread'], load.file)
-  const spread = await measureMedianRun(() => consume(bench, 'spread'))
-  const tail = await measureMedianRun(async (run) => {
+  const multiPartitionRun = await measureMedianRun(() => consume(bench, 'spread'))
+  const tailRun = await measureMedianRun(async (run) => {
     const topic = `tail-${run}`
     await bench.createTopic(topic, 1)
     const follow = [...CONSUME, '-b', bootstrap, '-t', topic, '-c', String(load.count)]
@@ -84,8 +84,8 @@ async function compareConsumers(bench: Bench, load: RecordFile): Promise<readonl
   return [
     ...metricsOf('consume in 8 MiB fetches', load, largeFetchRun),
     ...metricsOf("consume with Loupe's client in 8 MiB fetches", load, loupeClientRun),
-    ...metricsOf('consume 4 partitions', load, spread),
-    ...metricsOf('produce and consume at the tail', load, tail),
+    ...metricsOf('consume 4 partitions', load, multiPartitionRun),
+    ...metricsOf('produce and consume at the tail', load, tailRun),
   ]
 }
 

@@ -102,7 +102,7 @@ async function load(app: SqlFixture, bootstrap: string): Promise<Metric[]> {
     fs.appendFileSync(file, `${values.join('\n')}\n`)
     await app.produce('orders', values)
   }
-  const direct = await medianOf(async () => {
+  const duckDbBaseline = await medianOf(async () => {
     const instance = await DuckDBInstance.create()
     const connection = await instance.connect()
     const times = await measure(() => connection.run(`CREATE TABLE orders AS FROM read_json('${file}')`))
@@ -121,10 +121,10 @@ async function load(app: SqlFixture, bootstrap: string): Promise<Metric[]> {
     {
       metric: 'load, speed relative to DuckDB with NDJSON',
       unit: '×',
-      value: direct.ms / loaded.ms,
+      value: duckDbBaseline.ms / loaded.ms,
       budget: 0.5,
     },
-    { metric: 'load, the same by CPU time', unit: '×', value: direct.cpuMs / loaded.cpuMs },
+    { metric: 'load, the same by CPU time', unit: '×', value: duckDbBaseline.cpuMs / loaded.cpuMs },
     ...(await compareWithPython('load', loaded, {
       args: [bootstrap, 'orders', String(WIDE_RECORDS), query],
       rounds: ROUNDS,

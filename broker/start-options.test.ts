@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { checkStartOptions, configTexts } from './start-options.ts'
 import { KafkaError } from './wire/kafka-error.ts'
 
-function faultOf(options: unknown): readonly [string, string] {
+function validationError(options: unknown): readonly [string, string] {
   try {
     checkStartOptions(options)
     return ['none', '']
@@ -22,7 +22,7 @@ describe('the options of startCluster', () => {
     [{ racks: ['a', 'b', 'c'], kafkaVersion: '3.7' }],
     [{ racks: [] }],
   ])('accepts %j', (options) => {
-    expect(faultOf(options)).toEqual(['none', ''])
+    expect(validationError(options)).toEqual(['none', ''])
   })
 
   it.each([
@@ -51,9 +51,9 @@ describe('the options of startCluster', () => {
     [[], 'not a list'],
     [{ broker: 1 }, 'Unknown option "broker"'],
   ])('rejects %j', (options, message) => {
-    const [code, told] = faultOf(options)
+    const [code, actualMessage] = validationError(options)
     expect(code).toBe('INVALID_REQUEST')
-    expect(told).toContain(message)
+    expect(actualMessage).toContain(message)
   })
 
   it.each([
@@ -72,9 +72,9 @@ describe('the options of startCluster', () => {
     [{ listeners: 'PLAINTEXT://:1' }, 'listeners'],
     [{ 'log.dirs': '/data' }, 'log.dirs'],
   ])('rejects the configs %j and returns the name of the invalid config', (configs, message) => {
-    const [code, told] = faultOf({ configs })
+    const [code, actualMessage] = validationError({ configs })
     expect(code).toBe('INVALID_CONFIG')
-    expect(told).toContain(message)
+    expect(actualMessage).toContain(message)
   })
 
   it('converts numbers and booleans to text', () => {

@@ -179,17 +179,19 @@ export function checkConfigs(configs: unknown): void {
     }
   }
   // Unknown names come first, because they are the most probable mistakes.
-  const unknown = Object.keys(configs).filter((name) => !brokerConfigs.has(name))
+  const unknownNames = Object.keys(configs).filter((name) => !brokerConfigs.has(name))
   const values =
-    unknown.length > 0 ? unknown.map((name) => [name, ''] as const) : Object.entries(configTexts(configs))
+    unknownNames.length > 0
+      ? unknownNames.map((name) => [name, ''] as const)
+      : Object.entries(configTexts(configs))
   const problems = findStaticConfigProblems(new Map(values))
   if (problems.length > 0) throw invalidConfig(problems.join('; '))
 }
 
 function checkChoice(value: unknown, name: string, choices: readonly unknown[]): void {
   if (choices.includes(value)) return
-  const named = choices.length === 2 ? choices.join(' or ') : `one of ${choices.join(', ')}`
-  throw invalidOption(`${name} must be ${named}, not ${describeValue(value)}`)
+  const choicesText = choices.length === 2 ? choices.join(' or ') : `one of ${choices.join(', ')}`
+  throw invalidOption(`${name} must be ${choicesText}, not ${describeValue(value)}`)
 }
 
 function checkWholeNumber(

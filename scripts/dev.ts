@@ -14,7 +14,7 @@ const READY = /http:\/\/127\.0\.0\.1:(\d+)\/#token=(\S+)/
 /** Several changes within this time cause one restart. */
 const RESTART_DELAY_MS = 300
 
-const WATCHED = ['contract', 'broker', 'electron', 'resources'] as const
+const WATCHED_FOLDERS = ['contract', 'broker', 'electron', 'resources'] as const
 
 let backEnd: ChildProcess | null = null
 let isStopping = false
@@ -60,7 +60,7 @@ function startBackEnd(port = 0): Promise<{ readonly port: string; readonly token
 
 function watchSources(): void {
   let timer: NodeJS.Timeout | null = null
-  for (const folder of WATCHED) {
+  for (const folder of WATCHED_FOLDERS) {
     fs.watch(path.join(root, folder), { recursive: true }, (_event, name) => {
       if (name === null || /[.]test[.]ts$/.test(name) || isStopping) return
       if (timer !== null) clearTimeout(timer)

@@ -188,11 +188,11 @@ class StructRenderer {
   #nullCheck(field: FieldModel, localName: string): string[] {
     const guard = field.nullable === null ? 'false' : renderCondition(field.nullable, field.range)
     if (guard === null) return []
-    const refuse = `throw unsupportedNull('${field.name}', version)`
+    const throwStatement = `throw unsupportedNull('${field.name}', version)`
     return [
       guard === 'false'
-        ? `if (${localName} === null) ${refuse}`
-        : `if (${localName} === null && !(${guard})) ${refuse}`,
+        ? `if (${localName} === null) ${throwStatement}`
+        : `if (${localName} === null && !(${guard})) ${throwStatement}`,
     ]
   }
 

@@ -87,8 +87,8 @@ export function scalarMethod(type: TypeModel): string {
 
 /** Name of the Reader and Writer method for a type with a length. */
 export function lengthMethod(type: TypeModel | 'array', isFlexible: boolean, isNullable: boolean): string {
-  const word = type === 'array' ? 'arrayLength' : type.kind
-  const parts = [...(isFlexible ? ['compact'] : []), ...(isNullable ? ['nullable'] : []), word]
+  const baseName = type === 'array' ? 'arrayLength' : type.kind
+  const parts = [...(isFlexible ? ['compact'] : []), ...(isNullable ? ['nullable'] : []), baseName]
   return parts.map((part, index) => (index === 0 ? part : part[0]?.toUpperCase() + part.slice(1))).join('')
 }
 

@@ -28,7 +28,7 @@ export async function generateServed(root: string): Promise<Generation> {
   return { files: [{ path: 'docs/reference/protocol.md', text }], ownedFolders: [] }
 }
 
-interface ProtocolFacts {
+interface ProtocolInfo {
   readonly schemas: readonly ApiSchema[]
   readonly brokerTable: HandlerTable<never>
   readonly controllerTable: HandlerTable<never>
@@ -36,8 +36,8 @@ interface ProtocolFacts {
 }
 
 /** The text of `docs/reference/protocol.md`. */
-export function renderServedPage(facts: ProtocolFacts): string {
-  const { schemas, brokerTable, controllerTable, differences } = facts
+export function renderServedPage(protocol: ProtocolInfo): string {
+  const { schemas, brokerTable, controllerTable, differences } = protocol
   const supportedApis = schemas.filter(({ key }) => brokerTable.has(key) || controllerTable.has(key))
   const names = new Map(schemas.map(({ key, name }) => [key, name]))
   return [

@@ -71,7 +71,7 @@ export const importRules: readonly ImportRule[] = [
     to: /^(broker|electron|renderer|e2e|scripts)\/|^node:|^package:(?!zod$)/,
     allowedSources: TEST_FILE,
   }),
-  forbid('renderer-imports-only-contract', 'The page calls services through contract/.', {
+  forbid('renderer-imports-only-contract', 'The UI calls services through contract/.', {
     from: /^renderer\//,
     to: /^(broker|electron|e2e|scripts)\//,
   }),
@@ -161,11 +161,15 @@ export const importRules: readonly ImportRule[] = [
       allowedSources: TEST_FILE,
     },
   ),
-  forbid('security-decides-without-state', 'security/ and quota/ have rules. Their callers have the state.', {
-    from: /^broker\/(security|quota)\//,
-    to: /^broker\/(?!base\/|wire\/|config\/|security\/|quota\/)/,
-    allowedSources: TEST_FILE,
-  }),
+  forbid(
+    'security-decides-without-state',
+    'security/ and quota/ contain only rules. Their callers hold the state.',
+    {
+      from: /^broker\/(security|quota)\//,
+      to: /^broker\/(?!base\/|wire\/|config\/|security\/|quota\/)/,
+      allowedSources: TEST_FILE,
+    },
+  ),
   forbid('coordinator-is-generic', 'coordinator/ is independent of the state that a coordinator stores.', {
     from: /^broker\/coordinator\//,
     to: /^broker\/(group|transaction|share|handlers|node|cluster|client)\//,
@@ -195,7 +199,7 @@ export const importRules: readonly ImportRule[] = [
     to: /^renderer\/(navigation|domain|features|app|bridge)\/|^contract\//,
     allowedSources: TEST_FILE,
   }),
-  forbid('navigation-below-domain', 'navigation/ has addresses and links. Screens and domain/ import it.', {
+  forbid('navigation-below-domain', 'navigation/ defines routes and links. Screens and domain/ import it.', {
     from: /^renderer\/navigation\//,
     to: /^renderer\/(domain|features|app|bridge)\/|^contract\//,
     allowedSources: TEST_FILE,

@@ -47,13 +47,13 @@ for (const signal of ['SIGINT', 'SIGTERM'] as const) process.on(signal, () => in
 
 const counts = { passed: 0, failed: 0, skipped: 0 }
 for (const toolchain of new Set(selectedPrograms.map((program) => program.toolchain))) {
-  const ofToolchain = selectedPrograms.filter((program) => program.toolchain === toolchain)
+  const toolchainPrograms = selectedPrograms.filter((program) => program.toolchain === toolchain)
   const problem = await prepareToolchain(toolchain)
-  if (problem?.isMissing) skip(toolchain, ofToolchain, problem.reason)
+  if (problem?.isMissing) skip(toolchain, toolchainPrograms, problem.reason)
   else {
-    for (const program of ofToolchain) {
+    for (const program of toolchainPrograms) {
       const reason = program.missingReason?.() ?? null
-      if (reason === null) await runOnEach(program, problem?.reason ?? null)
+      if (reason === null) await runForEachBrokerCount(program, problem?.reason ?? null)
       else skip(program.name, [program], reason)
     }
   }
@@ -94,7 +94,7 @@ async function prepareToolchain(name: ToolchainName): Promise<{ reason: string; 
 }
 
 /** @param problem why the program cannot run although its toolchain is installed. This counts as a failure. */
-async function runOnEach(program: Program, problem: string | null): Promise<void> {
+async function runForEachBrokerCount(program: Program, problem: string | null): Promise<void> {
   for (const brokers of brokerCounts) {
     if (interruption.signal.aborted) return
     const title = `${program.name}, ${brokers === 1 ? '1 broker' : `${brokers} brokers`}`

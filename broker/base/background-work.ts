@@ -4,7 +4,7 @@
  */
 import type { CancelTimer, Clock } from './clock.ts'
 
-/** Timeout for one slice; the last step may exceed it. */
+/** Time budget for one slice; the last step may exceed it. */
 export const SLICE_MS = 4
 
 /** Runs one step. Returns false when the task is complete. */

@@ -203,12 +203,12 @@ export function initialFeatureLevel(release: KafkaRelease, name: string): number
 }
 
 function valueForRelease(
-  since: Partial<Readonly<Record<KafkaRelease, number>>>,
+  valueByRelease: Partial<Readonly<Record<KafkaRelease, number>>>,
   release: KafkaRelease,
 ): number | undefined {
   let value: number | undefined
   for (const candidate of KAFKA_RELEASES) {
-    value = since[candidate] ?? value
+    value = valueByRelease[candidate] ?? value
     if (candidate === release) break
   }
   return value

@@ -52,7 +52,7 @@ export class ClientCore {
   readonly transactionCoordinators: Coordinators
   readonly #bootstrap: readonly Endpoint[]
   readonly #metadata: MetadataCache
-  readonly #closing = new AbortController()
+  readonly #closeController = new AbortController()
   #nextConnectionNumber = 1
 
   /** @throws KafkaError INVALID_REQUEST for invalid bootstrap servers. */
@@ -80,11 +80,11 @@ export class ClientCore {
 
   /** Creates the time limit and the abort signal of one call. */
   scope(options: CallOptions = {}, defaultTimeoutMs = DEFAULT_CALL_TIMEOUT_MS): CallScope {
-    const closing = this.#closing.signal
+    const closeSignal = this.#closeController.signal
     return new CallScope({
       clock: this.runtime.clock,
       timeoutMs: options.timeoutMs ?? defaultTimeoutMs,
-      signal: options.signal === undefined ? closing : AbortSignal.any([closing, options.signal]),
+      signal: options.signal === undefined ? closeSignal : AbortSignal.any([closeSignal, options.signal]),
     })
   }
 
@@ -105,8 +105,8 @@ export class ClientCore {
     scope: CallScope,
   ): Promise<ClusterMetadata> {
     const { topics, fresh = false, allowAutoTopicCreation = false } = query
-    const asked = { allowAutoTopicCreation, ...(topics === undefined ? {} : { topics }) }
-    return scope.race(this.#metadata.get(asked, fresh), 'Reading the metadata')
+    const metadataQuery = { allowAutoTopicCreation, ...(topics === undefined ? {} : { topics }) }
+    return scope.race(this.#metadata.get(metadataQuery, fresh), 'Reading the metadata')
   }
 
   /** Returns the cached topic without a request. */
@@ -166,7 +166,7 @@ export class ClientCore {
   /** Fails all pending calls and closes all connections. */
   close(): void {
     const reason = new KafkaError('NETWORK_EXCEPTION', 'The client was closed')
-    this.#closing.abort(reason)
+    this.#closeController.abort(reason)
     this.pool.close(reason)
   }
 
@@ -175,8 +175,8 @@ export class ClientCore {
       const brokerId = broker === 'controller' ? this.#metadata.controllerId : broker
       return this.#metadata.brokers.find((candidate) => candidate.brokerId === brokerId)
     }
-    const known = find()
-    if (known !== undefined) return known
+    const knownBroker = find()
+    if (knownBroker !== undefined) return knownBroker
     await this.metadata({ topics: [], fresh: true }, scope)
     const newBroker = find()
     if (newBroker !== undefined) return newBroker

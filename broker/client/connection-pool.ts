@@ -38,7 +38,7 @@ export class ConnectionPool {
     readonly requestTimeoutMs: number
   }
   readonly #connections = new Map<string, PooledConnection>()
-  readonly #closing = new AbortController()
+  readonly #closeController = new AbortController()
 
   constructor(options: {
     readonly clientId: string
@@ -59,7 +59,7 @@ export class ConnectionPool {
    * cannot be opened or the scope ends.
    */
   async acquire(endpoint: Endpoint, connectionName: string, scope: CallScope): Promise<OpenConnection> {
-    this.#closing.signal.throwIfAborted()
+    this.#closeController.signal.throwIfAborted()
     const key = keyOf(endpoint, connectionName)
     const existing = this.#connections.get(key)
     const open = existing?.open?.connection.isClosed === false ? existing.open : null
@@ -79,7 +79,7 @@ export class ConnectionPool {
 
   /** Closes all connections, including connections that are being opened. Pending requests fail with `reason`. */
   close(reason: KafkaError): void {
-    this.#closing.abort(reason)
+    this.#closeController.abort(reason)
     for (const [key, connection] of this.#connections) this.#drop(key, connection)
   }
 
@@ -102,7 +102,7 @@ export class ConnectionPool {
 
   async #open(endpoint: Endpoint): Promise<OpenConnection> {
     const { runtime, clientId, connectTimeoutMs, requestTimeoutMs } = this.#options
-    const { signal } = this.#closing
+    const { signal } = this.#closeController
     try {
       return await negotiate({
         open: () => ClientConnection.open(runtime, { ...endpoint, clientId, connectTimeoutMs, signal }),

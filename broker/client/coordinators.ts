@@ -94,10 +94,10 @@ export class Coordinators {
       isBatched = version >= FIRST_VERSION_FOR_SEVERAL_GROUPS
       return isBatched ? groupIds : groupIds.slice(0, 1)
     }, scope)
-    this.#learn(first, groupIds[0] ?? '', outcomeById)
+    this.#cacheResponse(first, groupIds[0] ?? '', outcomeById)
     if (isBatched) return
     for (const groupId of groupIds.slice(1)) {
-      this.#learn(await this.#send(() => [groupId], scope), groupId, outcomeById)
+      this.#cacheResponse(await this.#send(() => [groupId], scope), groupId, outcomeById)
     }
   }
 
@@ -114,7 +114,7 @@ export class Coordinators {
     }, scope)
   }
 
-  #learn(
+  #cacheResponse(
     response: FindCoordinatorResponse,
     groupId: string,
     outcomeById: Map<string, number | KafkaError>,

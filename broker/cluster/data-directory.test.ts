@@ -27,7 +27,7 @@ describe('the data directory', () => {
     openDirectories.push(dataDirectory)
     return dataDirectory
   }
-  const faultOf = (action: () => unknown): [string, string] => {
+  const captureError = (action: () => unknown): [string, string] => {
     try {
       action()
       return ['none', '']
@@ -40,7 +40,7 @@ describe('the data directory', () => {
     fs.mkdirSync(directory, { recursive: true })
     fs.writeFileSync(path.join(directory, 'cluster.lock'), content)
   }
-  const filesOf = () => fs.readdirSync(directory).sort()
+  const listFiles = () => fs.readdirSync(directory).sort()
 
   it('creates extra log directories beside the node directory, and rejects a restart with fewer', () => {
     const dataDirectory = lockDataDirectory()
@@ -52,7 +52,7 @@ describe('the data directory', () => {
     expect(dataDirectory.nodeIds()).toEqual([1, 2])
     const expectedLayout = { controllerCount: 1, isCombined: false }
     const options = { ...expectedLayout, brokerCount: 2 }
-    const [code, message] = faultOf(() =>
+    const [code, message] = captureError(() =>
       controllerLayoutOf(dataDirectory, { ...options, logDirectoryCount: 2 }),
     )
     expect([code, message]).toEqual(['INCOMPATIBLE', expect.stringContaining('--log-dirs 3')])
@@ -72,21 +72,21 @@ describe('the data directory', () => {
       layoutVersion: LAYOUT_VERSION,
       clusterId: 'cluster-of-this-folderA',
     })
-    expect(filesOf()).toEqual(['cluster.json', 'cluster.lock'])
+    expect(listFiles()).toEqual(['cluster.json', 'cluster.lock'])
   })
 
   it('rejects a second instance until the first instance releases the directory', () => {
     const first = lockDataDirectory()
-    const [code, message] = faultOf(() => lockDataDirectory())
+    const [code, message] = captureError(() => lockDataDirectory())
     expect(code).toBe('LOCKED')
     expect(message).toContain(directory)
     first.release({ remove: false })
-    expect(faultOf(() => lockDataDirectory())).toEqual(['none', ''])
+    expect(captureError(() => lockDataDirectory())).toEqual(['none', ''])
   })
 
   it('rejects the directory while another running process has the lock', () => {
     writeLock(JSON.stringify({ pid: process.ppid, startedAt: null }))
-    expect(faultOf(() => lockDataDirectory())[1]).toContain(`process ${process.ppid}`)
+    expect(captureError(() => lockDataDirectory())[1]).toContain(`process ${process.ppid}`)
   })
 
   it.each([
@@ -96,13 +96,13 @@ describe('the data directory', () => {
     ['an invalid lock file', '[1,2]'],
   ])('replaces %s', (_what, content) => {
     writeLock(content)
-    expect(faultOf(() => lockDataDirectory())).toEqual(['none', ''])
-    expect(filesOf()).toEqual(['cluster.json', 'cluster.lock'])
+    expect(captureError(() => lockDataDirectory())).toEqual(['none', ''])
+    expect(listFiles()).toEqual(['cluster.json', 'cluster.lock'])
   })
 
   it.runIf(isLinux)('replaces a stale lock whose PID was reused', () => {
     writeLock(JSON.stringify({ pid: process.ppid, startedAt: 'another-boot:1' }))
-    expect(faultOf(() => lockDataDirectory())).toEqual(['none', ''])
+    expect(captureError(() => lockDataDirectory())).toEqual(['none', ''])
   })
 
   it.runIf(isLinux)('replaces the lock of a killed process that is still a zombie', async () => {
@@ -115,7 +115,7 @@ describe('the data directory', () => {
       const pid = Number(line.trim())
       await expect.poll(() => fs.readFileSync(`/proc/${pid}/stat`, 'utf8').split(' ')[2]).toBe('Z')
       writeLock(JSON.stringify({ pid, startedAt: null }))
-      expect(faultOf(() => lockDataDirectory())).toEqual(['none', ''])
+      expect(captureError(() => lockDataDirectory())).toEqual(['none', ''])
     } finally {
       parentProcess.kill('SIGKILL')
     }
@@ -128,10 +128,10 @@ describe('the data directory', () => {
   ])('rejects a directory with %s and does not lock or change it', (_what, description) => {
     fs.mkdirSync(directory, { recursive: true })
     fs.writeFileSync(path.join(directory, 'cluster.json'), description)
-    const [code, message] = faultOf(() => lockDataDirectory())
+    const [code, message] = captureError(() => lockDataDirectory())
     expect(code).toBe('INCOMPATIBLE')
     expect(message).toContain('cluster.json')
-    expect(filesOf()).toEqual(['cluster.json'])
+    expect(listFiles()).toEqual(['cluster.json'])
     expect(fs.readFileSync(path.join(directory, 'cluster.json'), 'utf8')).toBe(description)
   })
 
@@ -152,14 +152,14 @@ describe('the data directory', () => {
     ],
   ])('cannot create the directory if there is %s', (_what, invalidPath) => {
     const target = invalidPath()
-    const [code, message] = faultOf(() => lockDataDirectory(target))
+    const [code, message] = captureError(() => lockDataDirectory(target))
     expect(code).toBe('NOT_WRITABLE')
     expect(message).toContain(target)
     expect(message).toContain('--data-dir')
   })
 
   it.runIf(isLinux)('rejects a directory without write permission', () => {
-    expect(faultOf(() => lockDataDirectory('/proc/loupe'))[0]).toBe('NOT_WRITABLE')
+    expect(captureError(() => lockDataDirectory('/proc/loupe'))[0]).toBe('NOT_WRITABLE')
   })
 
   it('deletes only the files of the cluster', () => {
@@ -168,7 +168,7 @@ describe('the data directory', () => {
     fs.mkdirSync(path.join(directory, 'node-projects'))
     fs.writeFileSync(path.join(directory, 'thesis.txt'), 'other content')
     dataDirectory.release({ remove: true })
-    expect(filesOf()).toEqual(['node-projects', 'thesis.txt'])
+    expect(listFiles()).toEqual(['node-projects', 'thesis.txt'])
   })
 
   it('returns the files of a cluster and creates no files', () => {
@@ -194,6 +194,6 @@ describe('the data directory', () => {
     first.release({ remove: false })
     lockDataDirectory()
     first.release({ remove: true })
-    expect(filesOf()).toEqual(['cluster.json', 'cluster.lock'])
+    expect(listFiles()).toEqual(['cluster.json', 'cluster.lock'])
   })
 })

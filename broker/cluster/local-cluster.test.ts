@@ -93,7 +93,7 @@ describe('the supervisor', () => {
   })
 
   describe('with an existing data directory', () => {
-    const openerOf = (name: string, folders: readonly string[]) => {
+    const createOpener = (name: string, folders: readonly string[]) => {
       for (const folder of folders) fs.mkdirSync(path.join(dataDir, name, folder), { recursive: true })
       return (form: { controllers?: number; combined?: boolean; brokers?: number } = {}) =>
         openLocalCluster({
@@ -111,7 +111,7 @@ describe('the supervisor', () => {
       await cluster.dispose()
       return roles
     }
-    const SEPARATE = [
+    const DEDICATED_ROLES = [
       '101 controller',
       '102 controller',
       '103 controller',
@@ -122,18 +122,18 @@ describe('the supervisor', () => {
     const COMBINED = ['1 combined', '2 combined', '3 combined']
 
     it('starts with the stored controllers and rejects other options', async () => {
-      const openCluster = openerOf('own', ['node-1', 'node-2', 'node-101', 'node-102', 'node-103'])
-      expect(await rolesOf(openCluster())).toEqual(SEPARATE)
-      expect(await rolesOf(openCluster({ controllers: 3, combined: false }))).toEqual(SEPARATE)
+      const openCluster = createOpener('own', ['node-1', 'node-2', 'node-101', 'node-102', 'node-103'])
+      expect(await rolesOf(openCluster())).toEqual(DEDICATED_ROLES)
+      expect(await rolesOf(openCluster({ controllers: 3, combined: false }))).toEqual(DEDICATED_ROLES)
       const solution =
         'separate controllers: open it with --controllers 3, or omit --combined and --controllers.'
       expect(() => openCluster({ controllers: 1 })).toThrow(solution)
       expect(() => openCluster({ combined: true })).toThrow(solution)
-      expect(await rolesOf(openCluster())).toEqual(SEPARATE) // the error has unlocked the directory
+      expect(await rolesOf(openCluster())).toEqual(DEDICATED_ROLES) // the error has unlocked the directory
     })
 
     it('keeps the combined nodes', async () => {
-      const openCluster = openerOf('combined', ['node-1/metadata', 'node-2/metadata', 'node-3/metadata'])
+      const openCluster = createOpener('combined', ['node-1/metadata', 'node-2/metadata', 'node-3/metadata'])
       expect(await rolesOf(openCluster())).toEqual(COMBINED)
       expect(await rolesOf(openCluster({ combined: true }))).toEqual(COMBINED)
       expect(await rolesOf(openCluster({ controllers: 3 }))).toEqual(COMBINED)
@@ -146,7 +146,7 @@ describe('the supervisor', () => {
     })
 
     it('rejects a data directory with too many controllers', () => {
-      const openCluster = openerOf('many', ['node-150'])
+      const openCluster = createOpener('many', ['node-150'])
       expect(() => openCluster()).toThrow('contains data of 50 controllers: a local cluster has at most 5.')
     })
   })

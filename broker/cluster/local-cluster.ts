@@ -41,7 +41,7 @@ export class LocalCluster {
   readonly #faults = new ClusterFaults()
   #removal: BrokerRemoval | null = null
   /** The active removal, or null. */
-  #removing: { readonly nodeId: number; readonly cancel: () => void } | null = null
+  #activeRemoval: { readonly nodeId: number; readonly cancel: () => void } | null = null
   readonly #canChangePorts: boolean
   /** Port of broker 1. */
   #port: number
@@ -243,7 +243,7 @@ export class LocalCluster {
     const node = this.#node(nodeId)
     this.#checkRemovable(node)
     const cancellation = new AbortController()
-    this.#removing = { nodeId, cancel: () => cancellation.abort() }
+    this.#activeRemoval = { nodeId, cancel: () => cancellation.abort() }
     const otherBrokers = this.brokers.filter((broker) => broker !== node && broker.state === 'running')
     const steps = this.options.removalSteps(
       otherBrokers.map(({ internalPort }) => `${this.options.host}:${internalPort}`),
@@ -251,7 +251,7 @@ export class LocalCluster {
     try {
       await steps.check({ nodeId, isRunning: node.state === 'running' })
     } catch (error) {
-      this.#removing = null
+      this.#activeRemoval = null
       await steps.close()
       throw error
     }
@@ -266,7 +266,7 @@ export class LocalCluster {
         this.#notify()
       },
     }).finally(async () => {
-      this.#removing = null
+      this.#activeRemoval = null
       await steps.close()
       if (this.#removal?.state === 'done') await this.#deleteNode(nodeId)
       this.#notify()
@@ -278,12 +278,12 @@ export class LocalCluster {
    * Cancels the active removal. Replicas that have already moved remain on the other brokers. The broker continues to run.
    */
   cancelRemoval(): void {
-    this.#removing?.cancel()
+    this.#activeRemoval?.cancel()
   }
 
   /** Id of the broker whose removal can be cancelled, or null. */
   get cancellableRemovalId(): number | null {
-    return this.#removal?.state === 'stopping' ? null : (this.#removing?.nodeId ?? null)
+    return this.#removal?.state === 'stopping' ? null : (this.#activeRemoval?.nodeId ?? null)
   }
 
   get faults(): Pick<ClusterFaults, 'groups' | 'diskLatencyMsOf' | 'cutFrom'> {
@@ -386,10 +386,10 @@ export class LocalCluster {
         `Node ${nodeId} is a voter of the metadata quorum and cannot be removed`,
       )
     }
-    if (this.#removing !== null) {
+    if (this.#activeRemoval !== null) {
       throw new NodeStartError(
         'BUSY',
-        `Broker ${this.#removing.nodeId} is being removed. Wait for the end, or cancel the removal`,
+        `Broker ${this.#activeRemoval.nodeId} is being removed. Wait for the end, or cancel the removal`,
       )
     }
     if (!this.brokers.some((broker) => broker !== node && broker.state === 'running')) {

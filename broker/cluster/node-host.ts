@@ -89,9 +89,9 @@ class ThreadHost implements NodeHost {
     void this.#worker.terminate() // `terminate` calls `onExit`
   }
 
-  #setShared(word: number, value: number): void {
-    Atomics.store(this.#sharedValues, word, value)
-    Atomics.notify(this.#sharedValues, word)
+  #setShared(index: number, value: number): void {
+    Atomics.store(this.#sharedValues, index, value)
+    Atomics.notify(this.#sharedValues, index)
   }
 }
 

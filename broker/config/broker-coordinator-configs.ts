@@ -355,7 +355,7 @@ export const brokerCoordinatorConfigs = [
   password(
     'delegation.token.secret.key',
     null,
-    'Key for the secrets of delegation tokens. All nodes have the same key. Without a key, delegation tokens are disabled.',
+    'Secret key that signs delegation tokens. All nodes have the same key. Without a key, delegation tokens are disabled.',
     { since: '2.8' },
   ),
   long(

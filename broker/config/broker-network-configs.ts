@@ -120,7 +120,7 @@ export const brokerNetworkConfigs = [
   string(
     'max.connections.per.ip.overrides',
     '',
-    'Connection limits of single IP addresses, as a list of address:limit. They override max.connections.per.ip.',
+    'Per-IP connection limits, as a list of address:limit. They override max.connections.per.ip.',
     clusterWide({
       rule: {
         valid: 'a list of address:limit, or empty',
@@ -248,7 +248,7 @@ export const brokerNetworkConfigs = [
   ),
   list('sasl.oauthbearer.expected.audience', null, 'Accepted audiences of OAuth tokens.', { since: '3.1' }),
   string('sasl.oauthbearer.expected.issuer', null, 'Expected issuer of OAuth tokens.', { since: '3.1' }),
-  string('sasl.oauthbearer.sub.claim.name', 'sub', 'Claim of an OAuth token with the user name.', {
+  string('sasl.oauthbearer.sub.claim.name', 'sub', 'OAuth token claim that contains the user name.', {
     since: '3.1',
   }),
   string(

@@ -98,25 +98,25 @@ export const topicConfigs = catalogueOf([
   boolean(
     'confluent.key.schema.validation',
     false,
-    'Whether the broker refuses records whose key has no schema of the topic in the schema registry.',
+    'Whether the broker rejects records whose key does not use a schema registered for the topic.',
     dynamic(null),
   ),
   string(
     'confluent.key.subject.name.strategy',
     TOPIC_NAME_STRATEGY,
-    'How the schema registry names the schemas of keys.',
+    'Subject name strategy for key schemas.',
     dynamic(null, { oneOf: SUBJECT_NAME_STRATEGIES }),
   ),
   boolean(
     'confluent.value.schema.validation',
     false,
-    'Whether the broker refuses records whose value has no schema of the topic in the schema registry.',
+    'Whether the broker rejects records whose value does not use a schema registered for the topic.',
     dynamic(null),
   ),
   string(
     'confluent.value.subject.name.strategy',
     TOPIC_NAME_STRATEGY,
-    'How the schema registry names the schemas of values.',
+    'Subject name strategy for value schemas.',
     dynamic(null, { oneOf: SUBJECT_NAME_STRATEGIES }),
   ),
   long(

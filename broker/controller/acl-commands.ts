@@ -1,6 +1,6 @@
 /** Creates and deletes ACLs. Each ACL and each filter has its own result. Source: AclControlManager. */
 import type { ClusterImage } from '../metadata/cluster-image.ts'
-import { type Acl, isKnownFilter, matchesFilter, problemOfAcl } from '../security/acl.ts'
+import { type Acl, findAclProblem, isKnownFilter, matchesFilter } from '../security/acl.ts'
 import type { CreateAclsRequest, CreateAclsResponseResult } from '../wire/generated/create-acls.ts'
 import type { DeleteAclsRequest, DeleteAclsResponseFilterResult } from '../wire/generated/delete-acls.ts'
 import { errorCode } from '../wire/kafka-error.ts'
@@ -17,12 +17,12 @@ export function createAcls(
   newId: () => Uuid,
 ): Decision<readonly CreateAclsResponseResult[]> {
   const records: MetadataRecord[] = []
-  const existing = new Set(Array.from(image.security.acls.values(), textOf))
+  const existing = new Set(Array.from(image.security.acls.values(), aclKey))
   const response = creations.map(({ resourcePatternType: patternType, ...creation }) => {
     const acl: Acl = { ...creation, patternType }
-    const problem = problemOfAcl(acl)
+    const problem = findAclProblem(acl)
     if (problem !== null) return { errorCode: errorCode('INVALID_REQUEST'), errorMessage: problem }
-    const text = textOf(acl)
+    const text = aclKey(acl)
     if (!existing.has(text)) records.push({ type: 'AccessControlEntryRecord', id: newId(), ...acl })
     existing.add(text)
     return SUCCESS
@@ -53,7 +53,7 @@ export function deleteAcls(
 }
 
 /** Returns a key that is equal for identical ACLs. */
-function textOf(acl: Acl): string {
+function aclKey(acl: Acl): string {
   const { resourceType, resourceName, patternType, principal, host, operation, permissionType } = acl
   return JSON.stringify([resourceType, resourceName, patternType, principal, host, operation, permissionType])
 }

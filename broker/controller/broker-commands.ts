@@ -55,9 +55,13 @@ export function registerBroker(
       `Another broker is running with id ${request.brokerId}`,
     )
   }
-  const lost = previous === undefined ? [] : recordsForLostBroker(image, request.brokerId, context.policy)
-  const brokerEpoch = image.lastOffset + 1 + lost.length
-  return { records: [...lost, registrationRecord(request, brokerEpoch)], response: { brokerEpoch } }
+  const partitionChangeRecords =
+    previous === undefined ? [] : recordsForLostBroker(image, request.brokerId, context.policy)
+  const brokerEpoch = image.lastOffset + 1 + partitionChangeRecords.length
+  return {
+    records: [...partitionChangeRecords, registrationRecord(request, brokerEpoch)],
+    response: { brokerEpoch },
+  }
 }
 
 function registrationRecord(request: BrokerRegistrationRequest, brokerEpoch: number): MetadataRecord {
@@ -113,10 +117,15 @@ export function heartbeat(
     isFenced,
     shouldShutDown,
   })
-  const lostRecords = lostDirectoryRecords(image, { broker, offlineLogDirs: request.offlineLogDirs }, policy)
+  const offlineDirectoryRecords = recordsForOfflineDirectories(
+    image,
+    { broker, offlineLogDirs: request.offlineLogDirs },
+    policy,
+  )
   // First, record the failed directories. The next heartbeat handles the other fields, based on the updated
   // image.
-  if (lostRecords.length > 0) return { records: lostRecords, response: respond(broker.isFenced, false) }
+  if (offlineDirectoryRecords.length > 0)
+    return { records: offlineDirectoryRecords, response: respond(broker.isFenced, false) }
   if (request.wantShutDown)
     return { records: shutdownRecords(image, broker, policy), response: respond(true, true) }
   if (request.wantFence)
@@ -187,7 +196,7 @@ function shutdownRecords(image: ClusterImage, broker: BrokerImage, policy: Elect
  * Records the directories that have failed since the last heartbeat. If all directories have failed, fences
  * the broker.
  */
-function lostDirectoryRecords(
+function recordsForOfflineDirectories(
   image: ClusterImage,
   { broker, offlineLogDirs }: { readonly broker: BrokerImage; readonly offlineLogDirs: readonly Uuid[] },
   policy: ElectionPolicy,
@@ -195,12 +204,12 @@ function lostDirectoryRecords(
   const { brokerId, logDirectoryIds } = broker
   const directoryIds = new Set(offlineLogDirs.filter((id) => logDirectoryIds.includes(id)))
   if (directoryIds.size === 0) return []
-  const left = logDirectoryIds.filter((id) => !directoryIds.has(id))
-  if (left.length === 0) return fenceRecords(image, broker, policy)
+  const onlineDirectoryIds = logDirectoryIds.filter((id) => !directoryIds.has(id))
+  if (onlineDirectoryIds.length === 0) return fenceRecords(image, broker, policy)
   const change = changeRecord(broker, { fenced: UNCHANGED, inControlledShutdown: UNCHANGED })
   return [
     ...recordsForLostDirectories(image, { brokerId, directoryIds }, policy),
-    { ...change, logDirs: left },
+    { ...change, logDirs: onlineDirectoryIds },
   ]
 }
 

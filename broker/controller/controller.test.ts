@@ -101,10 +101,10 @@ describe('a controller', () => {
     const epoch = await joinBroker(first.controller, 1)
     const allocate = (controller: typeof first.controller, brokerEpoch: number) =>
       controller.submit((image) => allocateProducerIds(image, { brokerId: 1, brokerEpoch }))
-    const one = await allocate(first.controller, epoch)
+    const firstBlock = await allocate(first.controller, epoch)
     const second = await openController({ disk: first.disk, clock: first.clock })
-    const two = await allocate(second.controller, epoch)
-    expect(two.firstProducerId).toBe(one.firstProducerId + PRODUCER_ID_BLOCK_SIZE)
+    const secondBlock = await allocate(second.controller, epoch)
+    expect(secondBlock.firstProducerId).toBe(firstBlock.firstProducerId + PRODUCER_ID_BLOCK_SIZE)
   })
 
   it('restores the image from its log in a later epoch', async () => {
@@ -127,7 +127,7 @@ describe('a controller', () => {
     const order: number[] = []
     await Promise.all(
       [1, 2, 3].map((value) =>
-        controller.submit(() => ({ records: [], response: value })).then((one) => order.push(one)),
+        controller.submit(() => ({ records: [], response: value })).then((result) => order.push(result)),
       ),
     )
     expect(order).toEqual([1, 2, 3])

@@ -66,7 +66,7 @@ export class Controller implements QuorumListener {
   readonly quorum: QuorumDriver
   readonly #runtime: Pick<Runtime, 'clock' | 'random'>
   readonly #logger: Logger
-  #tail: Promise<unknown> = Promise.resolve()
+  #lastCommand: Promise<unknown> = Promise.resolve()
   #queuedCount = 0
   #isActive = false
   readonly #timers: CancelTimer[] = []
@@ -175,13 +175,13 @@ export class Controller implements QuorumListener {
     }
     this.#queuedCount += 1
     const endQueueTime = this.metrics.queue.start()
-    const run = this.#tail
+    const run = this.#lastCommand
       .then(() => {
         endQueueTime()
         return this.#run(decide)
       })
       .finally(() => (this.#queuedCount -= 1))
-    this.#tail = run.catch(() => {})
+    this.#lastCommand = run.catch(() => {})
     return run
   }
 
@@ -210,9 +210,9 @@ export class Controller implements QuorumListener {
     this.image.lastEpoch = epoch
   }
 
-  #inBackground(decide: (image: ClusterImage) => Decision<null>, what: string): void {
+  #inBackground(decide: (image: ClusterImage) => Decision<null>, taskName: string): void {
     this.submit(decide).catch((error: unknown) =>
-      this.#logger.warn(`${what} failed`, { error: describeError(error) }),
+      this.#logger.warn(`${taskName} failed`, { error: describeError(error) }),
     )
   }
 

@@ -68,8 +68,11 @@ describe('the controller', () => {
     await joinBroker(fixture.controller, 1, 'a', [SINGLE_DIRECTORY])
     await createTopic(fixture, { name: 't' })
     expect(partitionOf(fixture, 0).directories).toEqual([SINGLE_DIRECTORY])
-    const several = await clusterOfTwo()
-    expect(partitionOf(several, 0).directories).toEqual([UNASSIGNED_DIRECTORY, UNASSIGNED_DIRECTORY])
+    const multiDirectoryCluster = await clusterOfTwo()
+    expect(partitionOf(multiDirectoryCluster, 0).directories).toEqual([
+      UNASSIGNED_DIRECTORY,
+      UNASSIGNED_DIRECTORY,
+    ])
   })
 
   it('records the directory of a replica once and includes it in snapshots', async () => {

@@ -80,8 +80,8 @@ function assignmentRecords(
   if (directoryOf(before, brokerId) === directoryId) return []
   const settings = policy(topic.name)
   const isLost = !isDirectoryOnline(broker, directoryId)
-  const others = before.inSyncReplicas.filter((replica) => replica !== brokerId)
-  const isOnlyInSyncReplica = others.length === 0 && !settings.areEligibleReplicasKept
+  const remainingIsr = before.inSyncReplicas.filter((replica) => replica !== brokerId)
+  const isOnlyInSyncReplica = remainingIsr.length === 0 && !settings.areEligibleReplicasKept
   return partitionChangeRecords({
     topic,
     before,
@@ -89,7 +89,7 @@ function assignmentRecords(
       directories: before.replicas.map((replica, index) =>
         replica === brokerId ? directoryId : (before.directories[index] ?? directoryOf(before, replica)),
       ),
-      ...(isLost && !isOnlyInSyncReplica ? { inSyncReplicas: others } : {}),
+      ...(isLost && !isOnlyInSyncReplica ? { inSyncReplicas: remainingIsr } : {}),
     },
     election: 'online',
     canLead: leaderCheck(image),

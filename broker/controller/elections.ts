@@ -25,17 +25,17 @@ export function electionPolicy(
   image: ClusterImage,
   staticConfigs: ReadonlyMap<string, string>,
 ): ElectionPolicy {
-  const known = new Map<string, ElectionSettings>()
+  const settingsByTopic = new Map<string, ElectionSettings>()
   const areEligibleReplicasKept = featureLevel(image, 'eligible.leader.replicas.version') > 0
   return (topic) => {
-    const present = known.get(topic)
-    if (present !== undefined) return present
+    const cachedSettings = settingsByTopic.get(topic)
+    if (cachedSettings !== undefined) return cachedSettings
     const overrides = image.configs.get(CONFIG_RESOURCE.TOPIC, topic)
     const settings = {
       ...topicSettingsFrom(overrides, brokerSources(image, staticConfigs)),
       areEligibleReplicasKept,
     }
-    known.set(topic, settings)
+    settingsByTopic.set(topic, settings)
     return settings
   }
 }
@@ -72,21 +72,21 @@ export function recordsForLostDirectories(
 
 function recordsForLostReplicas(
   image: ClusterImage,
-  lost: { readonly brokerId: number; readonly isLost: (partition: PartitionImage) => boolean },
+  failure: { readonly brokerId: number; readonly isLost: (partition: PartitionImage) => boolean },
   policy: ElectionPolicy,
 ): MetadataRecord[] {
-  const { brokerId } = lost
+  const { brokerId } = failure
   const isAvailable = leaderCheck(image)
   const canLead = (candidate: number, directoryId: Uuid) =>
     candidate !== brokerId && isAvailable(candidate, directoryId)
   return changedPartitions(image, (topic, before) => {
-    if (!lost.isLost(before)) return null
+    if (!failure.isLost(before)) return null
     if (!before.inSyncReplicas.includes(brokerId) && before.leaderId !== brokerId) return null
     const settings = policy(topic.name)
-    const others = before.inSyncReplicas.filter((replica) => replica !== brokerId)
+    const remainingIsr = before.inSyncReplicas.filter((replica) => replica !== brokerId)
     // The last in-sync replica remains in the ISR, except if it can become an eligible leader replica.
-    const isLast = others.length === 0 && !settings.areEligibleReplicasKept
-    const requested = { inSyncReplicas: isLast ? before.inSyncReplicas : others }
+    const isLast = remainingIsr.length === 0 && !settings.areEligibleReplicasKept
+    const requested = { inSyncReplicas: isLast ? before.inSyncReplicas : remainingIsr }
     return { topic, before, requested, canLead, election: 'online', settings }
   })
 }

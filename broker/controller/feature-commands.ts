@@ -105,10 +105,10 @@ function findUnsupportedNode(
     if (level >= range.min && level <= range.max) return null
     return `${node} only supports versions ${range.min}-${range.max}`
   }
-  const known = FEATURES.find((feature) => feature.name === name)
-  if (known === undefined) return `Local controller ${controllerId} does not support this feature.`
-  const own = reasonOf(`Local controller ${controllerId}`, known)
-  if (own !== null) return own
+  const knownFeature = FEATURES.find((feature) => feature.name === name)
+  if (knownFeature === undefined) return `Local controller ${controllerId} does not support this feature.`
+  const controllerProblem = reasonOf(`Local controller ${controllerId}`, knownFeature)
+  if (controllerProblem !== null) return controllerProblem
   for (const broker of image.brokers.values()) {
     const reason = reasonOf(
       `Broker ${broker.brokerId}`,
@@ -125,11 +125,13 @@ function checkMetadataDowngrade(current: number, level: number, upgradeType: num
   const isLossless = METADATA_CHANGING_LEVELS.every((changing) => changing <= level || changing > current)
   if (isLossless) return
   assert(upgradeType !== UPGRADE_TYPE.UPGRADE, 'a downgrade has a downgrade type')
-  const why =
+  const explanation =
     upgradeType === UPGRADE_TYPE.UNSAFE_DOWNGRADE
       ? 'Unsafe metadata downgrade is not supported in this version.'
       : 'Refusing to perform the requested downgrade because it might delete metadata information.'
-  throw updateFailedError(`Unsupported metadata.version downgrade from ${current} to ${level}. ${why}`)
+  throw updateFailedError(
+    `Unsupported metadata.version downgrade from ${current} to ${level}. ${explanation}`,
+  )
 }
 
 function updateFailedError(reason: string): KafkaError {

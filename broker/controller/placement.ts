@@ -33,13 +33,15 @@ export function placeReplicas(request: PlacementRequest): number[][] {
   const order = alternateRacks(request.brokers)
   const start = random.below(order.length)
   let shift = order.length > 1 ? random.below(order.length - 1) : 0
-  const placed: number[][] = []
+  const assignments: number[][] = []
   for (let index = 0; index < partitionCount; index += 1) {
     const position = request.firstPartition + index
     if (position > 0 && position % order.length === 0) shift += 1
-    placed.push(replicasAt(order, { leaderAt: (start + position) % order.length, shift, replicationFactor }))
+    assignments.push(
+      replicasAt(order, { leaderAt: (start + position) % order.length, shift, replicationFactor }),
+    )
   }
-  return placed
+  return assignments
 }
 
 function replicasAt(

@@ -185,7 +185,7 @@ export class QuorumDriver {
     this.#cancelSnapshots()
     this.#follower.wake()
     this.#waiters.release()
-    if (isLeader && this.#others.length > 0) await this.#notifyResigned(epoch)
+    if (isLeader && this.#otherVoters.length > 0) await this.#notifyResigned(epoch)
   }
 
   get nodeId(): number {
@@ -312,7 +312,7 @@ export class QuorumDriver {
     return this.#options.runtime.clock.monotonicMs()
   }
 
-  get #others(): readonly number[] {
+  get #otherVoters(): readonly number[] {
     return this.#options.voters.filter((voterId) => voterId !== this.#options.nodeId)
   }
 
@@ -465,7 +465,7 @@ export class QuorumDriver {
   }
 
   async #notifyResigned(epoch: number): Promise<void> {
-    const notifications = this.#others.map((voterId) =>
+    const notifications = this.#otherVoters.map((voterId) =>
       this.#options.peers
         .endQuorumEpoch(voterId, epoch)
         .catch((error: unknown) =>

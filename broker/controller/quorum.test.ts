@@ -77,8 +77,8 @@ describe('a quorum of controllers', () => {
       fixture.heal(before.leaderId)
       await fixture.until(async () => {
         const now = await quorumOf(fixture)
-        const back = now?.currentVoters.find(({ replicaId }) => replicaId === before.leaderId)
-        return now !== null && back?.logEndOffset === now.highWatermark
+        const restartedVoter = now?.currentVoters.find(({ replicaId }) => replicaId === before.leaderId)
+        return now !== null && restartedVoter?.logEndOffset === now.highWatermark
       })
     }
     for (const name of ['a', 'b', 'c', 'a-after', 'b-after', 'c-after']) {
@@ -112,7 +112,7 @@ describe('a quorum of controllers', () => {
 })
 
 describe('a quorum with metadata snapshots', () => {
-  const MANY = Array.from({ length: 12 }, (_, index) => `topic-${index}`)
+  const TOPIC_NAMES = Array.from({ length: 12 }, (_, index) => `topic-${index}`)
 
   const startSmall = async () => {
     cluster = await ClusterFixture.start({
@@ -135,7 +135,7 @@ describe('a quorum with metadata snapshots', () => {
     const disconnectedId = [101, 102, 103].find((nodeId) => nodeId !== leaderId) ?? 0
     fixture.cut(disconnectedId)
     fixture.cut(2)
-    for (const name of MANY) await fixture.topic(name, { assignment: [1], knownBy: [1] })
+    for (const name of TOPIC_NAMES) await fixture.topic(name, { assignment: [1], knownBy: [1] })
     fixture.heal(disconnectedId)
     fixture.heal(2)
     await fixture.until(async () => {
@@ -143,7 +143,7 @@ describe('a quorum with metadata snapshots', () => {
       const voter = now?.currentVoters.find(({ replicaId }) => replicaId === disconnectedId)
       return now !== null && voter?.logEndOffset === now.highWatermark
     })
-    for (const name of MANY) {
+    for (const name of TOPIC_NAMES) {
       await fixture.until(
         async () => (await fixture.partition(name, 0, 2).catch(() => null))?.errorCode === 0,
       )
@@ -157,9 +157,9 @@ describe('a quorum with metadata snapshots', () => {
 
   it('loads snapshots on controllers and brokers at startup', async () => {
     const fixture = await startSmall()
-    for (const name of MANY) await fixture.topic(name)
+    for (const name of TOPIC_NAMES) await fixture.topic(name)
     for (const nodeId of [101, 102, 103, 1, 2]) await fixture.restart(nodeId)
-    for (const name of MANY) {
+    for (const name of TOPIC_NAMES) {
       await fixture.until(
         async () => (await fixture.partition(name, 0, 1).catch(() => null))?.errorCode === 0,
       )

@@ -94,19 +94,19 @@ function startReassignment(
   if (missing !== undefined) {
     throw new KafkaError('INVALID_REPLICA_ASSIGNMENT', `Broker ${missing} is not registered`)
   }
-  const present = before.replicas.filter((replica) => !before.addingReplicas.includes(replica))
-  if (!mayChangeCount && replicas.length !== present.length) {
+  const originalReplicas = before.replicas.filter((replica) => !before.addingReplicas.includes(replica))
+  if (!mayChangeCount && replicas.length !== originalReplicas.length) {
     throw new KafkaError(
       'INVALID_REPLICATION_FACTOR',
-      `The partition has ${present.length} replicas, but the request has ${replicas.length}`,
+      `The partition has ${originalReplicas.length} replicas, but the request has ${replicas.length}`,
     )
   }
-  const removingReplicas = present.filter((replica) => !replicas.includes(replica))
-  const kept = [...replicas, ...removingReplicas]
+  const removingReplicas = originalReplicas.filter((replica) => !replicas.includes(replica))
+  const allReplicas = [...replicas, ...removingReplicas]
   return {
-    replicas: kept,
-    inSyncReplicas: before.inSyncReplicas.filter((replica) => kept.includes(replica)),
-    addingReplicas: replicas.filter((replica) => !present.includes(replica)),
+    replicas: allReplicas,
+    inSyncReplicas: before.inSyncReplicas.filter((replica) => allReplicas.includes(replica)),
+    addingReplicas: replicas.filter((replica) => !originalReplicas.includes(replica)),
     removingReplicas,
   }
 }

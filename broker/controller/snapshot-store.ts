@@ -92,9 +92,11 @@ export class SnapshotStore {
     id: SnapshotId,
     from: { readonly position: number; readonly maxBytes: number },
   ): { readonly sizeBytes: number; readonly bytes: Buffer } {
-    const known = this.#ids.find(({ endOffset, epoch }) => endOffset === id.endOffset && epoch === id.epoch)
-    if (known === undefined) throw new KafkaError('SNAPSHOT_NOT_FOUND')
-    return wrapDiskErrors('Reading a snapshot', () => this.#readFrom(known, from))
+    const storedId = this.#ids.find(
+      ({ endOffset, epoch }) => endOffset === id.endOffset && epoch === id.epoch,
+    )
+    if (storedId === undefined) throw new KafkaError('SNAPSHOT_NOT_FOUND')
+    return wrapDiskErrors('Reading a snapshot', () => this.#readFrom(storedId, from))
   }
 
   #readFrom(id: SnapshotId, from: { readonly position: number; readonly maxBytes: number }) {

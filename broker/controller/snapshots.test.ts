@@ -90,7 +90,7 @@ describe('a snapshot', () => {
 
   it('reports all differences when it is loaded into an older image', async () => {
     const { controller } = await controllerWithTopics()
-    const behind = new ClusterImage()
+    const staleImage = new ClusterImage()
     const before = await openController()
     await joinBroker(before.controller, 3)
     // In this test, topic ids are consecutive numbers. So this topic has the same id as another topic in the
@@ -99,18 +99,18 @@ describe('a snapshot', () => {
     await createTopic(before, { name: 'older', configs: { 'retention.ms': '1' } })
     const older = before.controller.image
     loadSnapshot(
-      behind,
+      staleImage,
       { records: recordsOfImage(older), endOffset: older.lastOffset + 1, epoch: 1 },
       new ImageChanges(),
     )
     const changes = new ImageChanges()
     const { image } = controller
-    loadSnapshot(behind, { records: recordsOfImage(image), endOffset: 900, epoch: 2 }, changes)
+    loadSnapshot(staleImage, { records: recordsOfImage(image), endOffset: 900, epoch: 2 }, changes)
     expect([...changes.topics]).toEqual([image.topics.get('orders')?.topicId])
     expect([...changes.removedTopics.values()].map(({ name }) => name)).toEqual(['second', 'older'])
     expect([...changes.brokers].sort((a, b) => a - b)).toEqual([1, 2, 3])
     expect(changes.configResources.map(({ name }) => name)).toEqual(['older', 'orders'])
-    expect(behind.lastOffset).toBe(899)
+    expect(staleImage.lastOffset).toBe(899)
   })
 
   it.each([
@@ -212,12 +212,12 @@ describe('a controller with metadata snapshots', () => {
       if (seed % 2 === 0) fixture.disk.bytesUntilKill = 3_000 + random.below(30_000)
       else fixture.disk.changesUntilKill = 1 + random.below(30)
       const created = await makeTopics(fixture, 80)
-      const again = await openController({ disk: fixture.disk.clone(), clock: fixture.clock })
-      await again.controller.submit(() => ({ records: [], response: null }))
-      const names = [...again.controller.image.topics.all()].map(({ name }) => name)
+      const restartedFixture = await openController({ disk: fixture.disk.clone(), clock: fixture.clock })
+      await restartedFixture.controller.submit(() => ({ records: [], response: null }))
+      const names = [...restartedFixture.controller.image.topics.all()].map(({ name }) => name)
       for (const name of created) expect(names).toContain(name)
-      expect(again.controller.quorum.log.logStartOffset).toBeLessThanOrEqual(
-        again.controller.quorum.store.latest?.endOffset ?? 0,
+      expect(restartedFixture.controller.quorum.log.logStartOffset).toBeLessThanOrEqual(
+        restartedFixture.controller.quorum.store.latest?.endOffset ?? 0,
       )
     },
   )
@@ -231,11 +231,13 @@ describe('a controller with metadata snapshots', () => {
       const created = await makeTopics(fixture, 20 + random.below(50))
       const disk = fixture.disk.afterPowerLoss(random)
       const newest = new SnapshotStore(disk, DIRECTORY).load(silentLogger)
-      const again = await openController({ disk, clock: fixture.clock })
-      await again.controller.submit(() => ({ records: [], response: null }))
-      const names = [...again.controller.image.topics.all()].map(({ name }) => name)
+      const restartedFixture = await openController({ disk, clock: fixture.clock })
+      await restartedFixture.controller.submit(() => ({ records: [], response: null }))
+      const names = [...restartedFixture.controller.image.topics.all()].map(({ name }) => name)
       expect(names).toEqual(created.slice(0, names.length))
-      expect(again.controller.image.lastOffset).toBeGreaterThanOrEqual((newest?.id.endOffset ?? 0) - 1)
+      expect(restartedFixture.controller.image.lastOffset).toBeGreaterThanOrEqual(
+        (newest?.id.endOffset ?? 0) - 1,
+      )
     },
   )
 })

@@ -28,7 +28,7 @@ export function createToken(
 ): Decision<DelegationTokenRecord> {
   requireSecretKey(settings)
   const { ownerPrincipalType: type, ownerPrincipalName: name } = request
-  const maxTimestamp = nowMs + shorter(request.maxLifetimeMs, settings.maxLifetimeMs)
+  const maxTimestamp = nowMs + cappedDurationMs(request.maxLifetimeMs, settings.maxLifetimeMs)
   const token: DelegationTokenRecord = {
     owner: name === null || name === '' ? requester : `${type}:${name}`,
     requester,
@@ -49,7 +49,7 @@ export function renewToken(
 ): Decision<number> {
   const token = findToken(image, hmac, context)
   if (!isTokenValid(token, context.nowMs)) throw new KafkaError('DELEGATION_TOKEN_EXPIRED')
-  return changeExpiry(token, context.nowMs + shorter(renewPeriodMs, context.settings.renewalMs))
+  return changeExpiry(token, context.nowMs + cappedDurationMs(renewPeriodMs, context.settings.renewalMs))
 }
 
 /** Returns the new expiry time. A negative period removes the token. @throws KafkaError. */
@@ -103,7 +103,7 @@ function requireSecretKey({ secretKey }: DelegationTokenSettings): string {
 }
 
 /** Caps a requested duration at the configured one. Zero or a negative value selects the configured duration. */
-function shorter(requestedMs: Int64, limitMs: number): number {
+function cappedDurationMs(requestedMs: Int64, limitMs: number): number {
   const requested = clampInt64(requestedMs)
   return requested > 0 ? Math.min(requested, limitMs) : limitMs
 }

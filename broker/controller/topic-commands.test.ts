@@ -18,7 +18,7 @@ beforeEach(async () => {
 
 const errorOf = (result: { errorCode: number } | undefined) => errorNameOf(result?.errorCode ?? -1)
 
-async function make(topic: Parameters<typeof createTopic>[1]) {
+async function tryCreateTopic(topic: Parameters<typeof createTopic>[1]) {
   const [result] = await createTopic(fixture, topic)
   return result
 }
@@ -42,7 +42,7 @@ function assign(
 
 describe('createTopics', () => {
   it('distributes leaders evenly over the brokers', async () => {
-    await make({ name: 'orders', partitions: 9, replicas: 3 })
+    await tryCreateTopic({ name: 'orders', partitions: 9, replicas: 3 })
     const partitions = fixture.controller.image.topics.get('orders')?.partitions ?? []
     const leaders = partitions.map(({ leaderId }) => leaderId)
     for (const brokerId of [1, 2, 3]) expect(leaders.filter((leader) => leader === brokerId)).toHaveLength(3)
@@ -57,29 +57,33 @@ describe('createTopics', () => {
     ['a slash', '../escape', 'INVALID_TOPIC_EXCEPTION'],
     ['250 characters', 'x'.repeat(250), 'INVALID_TOPIC_EXCEPTION'],
   ])('rejects %s as a name', async (_what, name, error) => {
-    expect(errorOf(await make({ name }))).toBe(error)
+    expect(errorOf(await tryCreateTopic({ name }))).toBe(error)
     expect(fixture.controller.image.topics.count).toBe(0)
   })
 
   it('rejects a name that exists or that differs only in dots and underscores', async () => {
-    await make({ name: 'shop.orders' })
-    expect(errorOf(await make({ name: 'shop.orders' }))).toBe('TOPIC_ALREADY_EXISTS')
-    expect(errorOf(await make({ name: 'shop_orders' }))).toBe('INVALID_TOPIC_EXCEPTION')
+    await tryCreateTopic({ name: 'shop.orders' })
+    expect(errorOf(await tryCreateTopic({ name: 'shop.orders' }))).toBe('TOPIC_ALREADY_EXISTS')
+    expect(errorOf(await tryCreateTopic({ name: 'shop_orders' }))).toBe('INVALID_TOPIC_EXCEPTION')
   })
 
   it('rejects zero partitions, zero replicas and more replicas than brokers', async () => {
-    expect(errorOf(await make({ name: 'a', partitions: 0 }))).toBe('INVALID_PARTITIONS')
-    expect(errorOf(await make({ name: 'a', replicas: 0 }))).toBe('INVALID_REPLICATION_FACTOR')
-    expect(errorOf(await make({ name: 'a', replicas: 4 }))).toBe('INVALID_REPLICATION_FACTOR')
+    expect(errorOf(await tryCreateTopic({ name: 'a', partitions: 0 }))).toBe('INVALID_PARTITIONS')
+    expect(errorOf(await tryCreateTopic({ name: 'a', replicas: 0 }))).toBe('INVALID_REPLICATION_FACTOR')
+    expect(errorOf(await tryCreateTopic({ name: 'a', replicas: 4 }))).toBe('INVALID_REPLICATION_FACTOR')
   })
 
   it('rejects too many partitions in one request and creates no topic', async () => {
-    expect(errorOf(await make({ name: 'a', partitions: 2_000_000_000 }))).toBe('POLICY_VIOLATION')
+    expect(errorOf(await tryCreateTopic({ name: 'a', partitions: 2_000_000_000 }))).toBe('POLICY_VIOLATION')
   })
 
   it('rejects unknown configs and invalid values', async () => {
-    expect(errorOf(await make({ name: 'a', configs: { 'no.such.config': '1' } }))).toBe('INVALID_CONFIG')
-    expect(errorOf(await make({ name: 'a', configs: { 'retention.ms': 'soon' } }))).toBe('INVALID_CONFIG')
+    expect(errorOf(await tryCreateTopic({ name: 'a', configs: { 'no.such.config': '1' } }))).toBe(
+      'INVALID_CONFIG',
+    )
+    expect(errorOf(await tryCreateTopic({ name: 'a', configs: { 'retention.ms': 'soon' } }))).toBe(
+      'INVALID_CONFIG',
+    )
   })
 
   it('accepts a valid manual assignment and rejects an invalid one', async () => {
@@ -91,7 +95,7 @@ describe('createTopics', () => {
     expect(fixture.controller.image.topics.get('a')?.partitions.map(({ leaderId }) => leaderId)).toEqual([
       2, 3,
     ])
-    const refused = [
+    const invalidAssignments = [
       [{ partitionIndex: 0, brokerIds: [1, 1] }],
       [{ partitionIndex: 0, brokerIds: [9] }],
       [{ partitionIndex: 0, brokerIds: [] }],
@@ -101,7 +105,7 @@ describe('createTopics', () => {
         { partitionIndex: 1, brokerIds: [1, 2] },
       ],
     ]
-    for (const assignments of refused) {
+    for (const assignments of invalidAssignments) {
       const [result] = await assign('b', assignments)
       expect(errorOf(result)).toBe('INVALID_REPLICA_ASSIGNMENT')
     }
@@ -138,9 +142,9 @@ describe('deleteTopics', () => {
     fixture.controller.submit((image) => deleteTopics(image, { topics, topicNames, timeoutMs: 1_000 }))
 
   it('deletes topics by name and by id, and gives a re-created topic a new id', async () => {
-    const first = await make({ name: 'a' })
+    const first = await tryCreateTopic({ name: 'a' })
     await remove([], ['a'])
-    const second = await make({ name: 'a' })
+    const second = await tryCreateTopic({ name: 'a' })
     expect(second?.topicId).not.toBe(first?.topicId)
     const [byId] = await remove([{ name: null, topicId: second?.topicId ?? '' }])
     expect(byId).toMatchObject({ errorCode: 0, name: 'a' })
@@ -148,9 +152,9 @@ describe('deleteTopics', () => {
   })
 
   it('deletes the configs of the topic', async () => {
-    await make({ name: 'a', configs: { 'retention.ms': '1000' } })
+    await tryCreateTopic({ name: 'a', configs: { 'retention.ms': '1000' } })
     await remove([], ['a'])
-    await make({ name: 'a' })
+    await tryCreateTopic({ name: 'a' })
     expect(fixture.controller.image.configs.get(2, 'a').size).toBe(0)
   })
 
@@ -172,7 +176,7 @@ describe('createPartitions', () => {
     )
 
   it('adds partitions and keeps the existing partitions', async () => {
-    await make({ name: 'a', partitions: 2 })
+    await tryCreateTopic({ name: 'a', partitions: 2 })
     const before = fixture.controller.image.topics.get('a')?.partitions
     expect(errorOf((await addPartitions('a', 5))[0])).toBe('NONE')
     const after = fixture.controller.image.topics.get('a')?.partitions
@@ -181,7 +185,7 @@ describe('createPartitions', () => {
   })
 
   it('rejects a partition count that is not higher, and an unknown topic', async () => {
-    await make({ name: 'a', partitions: 2 })
+    await tryCreateTopic({ name: 'a', partitions: 2 })
     expect(errorOf((await addPartitions('a', 1))[0])).toBe('INVALID_PARTITIONS')
     expect(errorOf((await addPartitions('a', 2))[0])).toBe('INVALID_PARTITIONS')
     expect(errorOf((await addPartitions('b', 2))[0])).toBe('UNKNOWN_TOPIC_OR_PARTITION')
@@ -203,7 +207,7 @@ describe('the commands for configs', () => {
     )
 
   it('sets and deletes overrides and appends values to them', async () => {
-    await make({ name: 'a', configs: { 'retention.ms': '1000' } })
+    await tryCreateTopic({ name: 'a', configs: { 'retention.ms': '1000' } })
     await increment([
       { name: 'cleanup.policy', configOperation: 2, value: 'compact' },
       { name: 'retention.ms', configOperation: 1, value: null },
@@ -212,7 +216,7 @@ describe('the commands for configs', () => {
   })
 
   it('replaces all overrides of a topic with AlterConfigs', async () => {
-    await make({ name: 'a', configs: { 'retention.ms': '1000' } })
+    await tryCreateTopic({ name: 'a', configs: { 'retention.ms': '1000' } })
     await fixture.controller.submit((image) =>
       alterConfigs(
         image,
@@ -229,7 +233,7 @@ describe('the commands for configs', () => {
   })
 
   it('rejects unknown topics, unknown configs and invalid values, and changes no config', async () => {
-    await make({ name: 'a' })
+    await tryCreateTopic({ name: 'a' })
     const set = (name: string, value: string) => [{ name, configOperation: 0, value }]
     expect(errorOf((await increment(set('retention.ms', '1'), 'b'))[0])).toBe('UNKNOWN_TOPIC_OR_PARTITION')
     expect(errorOf((await increment(set('no.such', '1')))[0])).toBe('INVALID_CONFIG')

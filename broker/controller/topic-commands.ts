@@ -159,13 +159,13 @@ function createTopic(
 
 /** @throws KafkaError INVALID_REQUEST, INVALID_CONFIG. */
 function validateConfigs(topic: CreateTopicsRequestTopic, settings: CreateSettings): Map<string, string> {
-  const given = new Map(topic.configs.map((config) => [config.name, config.value]))
-  if (given.size < topic.configs.length) {
+  const requestedConfigs = new Map(topic.configs.map((config) => [config.name, config.value]))
+  if (requestedConfigs.size < topic.configs.length) {
     throw new KafkaError('INVALID_REQUEST', `A config of topic ${topic.name} appears more than once`)
   }
-  settings.checkConfigs(given)
+  settings.checkConfigs(requestedConfigs)
   const configs = new Map<string, string>()
-  for (const [name, value] of given) {
+  for (const [name, value] of requestedConfigs) {
     assert(value !== null, 'null values are rejected')
     checkConfigLength(name, value)
     configs.set(name, value)
@@ -260,8 +260,10 @@ function partitionRecord(
   image: ClusterImage,
   partition: { readonly topicId: Uuid; readonly partition: number; readonly replicas: readonly number[] },
 ): MetadataRecord {
-  const alive = partition.replicas.filter((brokerId) => image.brokers.get(brokerId)?.isFenced === false)
-  const leader = alive[0]
+  const liveReplicas = partition.replicas.filter(
+    (brokerId) => image.brokers.get(brokerId)?.isFenced === false,
+  )
+  const leader = liveReplicas[0]
   if (leader === undefined) {
     throw new KafkaError('INVALID_REPLICA_ASSIGNMENT', 'None of the assigned brokers is available')
   }
@@ -270,7 +272,7 @@ function partitionRecord(
     partitionId: partition.partition,
     topicId: partition.topicId,
     replicas: [...partition.replicas],
-    isr: alive,
+    isr: liveReplicas,
     removingReplicas: [],
     addingReplicas: [],
     leader,
@@ -356,17 +358,17 @@ function addPartitions(
 ): readonly MetadataRecord[] {
   const topic = image.topics.get(request.name)
   if (topic === undefined) throw new KafkaError('UNKNOWN_TOPIC_OR_PARTITION')
-  const present = topic.partitions.length
-  if (request.count === present) {
-    throw new KafkaError('INVALID_PARTITIONS', `Topic already has ${present} partition(s).`)
+  const currentCount = topic.partitions.length
+  if (request.count === currentCount) {
+    throw new KafkaError('INVALID_PARTITIONS', `Topic already has ${currentCount} partition(s).`)
   }
-  if (request.count < present) {
+  if (request.count < currentCount) {
     throw new KafkaError(
       'INVALID_PARTITIONS',
-      `The topic ${request.name} currently has ${present} partition(s); ${request.count} would not be an increase.`,
+      `The topic ${request.name} currently has ${currentCount} partition(s); ${request.count} would not be an increase.`,
     )
   }
-  const partitionCount = request.count - present
+  const partitionCount = request.count - currentCount
   if (partitionCount > partitionBudget) {
     throw new KafkaError(
       'INVALID_PARTITIONS',
@@ -379,7 +381,7 @@ function addPartitions(
     request.assignments === null
       ? placeReplicas({
           brokers: image.unfencedBrokers(),
-          firstPartition: present,
+          firstPartition: currentCount,
           partitionCount,
           replicationFactor: first.replicas.length,
           random,
@@ -395,7 +397,7 @@ function addPartitions(
     )
   }
   return assignments.map((replicas, index) =>
-    partitionRecord(image, { topicId: topic.topicId, partition: present + index, replicas }),
+    partitionRecord(image, { topicId: topic.topicId, partition: currentCount + index, replicas }),
   )
 }
 

@@ -347,12 +347,12 @@ export class GroupCoordinator implements LeadershipListener {
   }
 
   /**
-   * Returns the shard that stores a group. `kind` is `named` if the group id must not be empty. An empty group id is
+   * Returns the shard that stores a group. `idRule` is `named` if the group id must not be empty. An empty group id is
    * valid only for committed offsets.
    * @throws KafkaError NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, INVALID_GROUP_ID.
    */
-  shardOf(groupId: string, naming: 'named' | 'any' = 'any'): GroupShard {
-    if ((naming === 'named' && groupId === '') || groupId.length > MAX_NAME_LENGTH) {
+  shardOf(groupId: string, idRule: 'named' | 'any' = 'any'): GroupShard {
+    if ((idRule === 'named' && groupId === '') || groupId.length > MAX_NAME_LENGTH) {
       throw new KafkaError('INVALID_GROUP_ID')
     }
     return this.#shards.require(groupId)

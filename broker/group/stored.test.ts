@@ -66,9 +66,9 @@ describe('committed offsets', () => {
   it('are rejected if they have a generation and the group does not exist, with an error code that the client knows', async () => {
     const fixture = new GroupFixture()
     const oldCommit = fixture.commit({ generationId: 3, memberId: 'a' })
-    const young = fixture.commit({ generationId: 3, memberId: 'a', knowsGroupErrors: true })
+    const newClientCommit = fixture.commit({ generationId: 3, memberId: 'a', knowsGroupErrors: true })
     await fixture.settle()
-    expect([oldCommit.error, young.error]).toEqual(['ILLEGAL_GENERATION', 'GROUP_ID_NOT_FOUND'])
+    expect([oldCommit.error, newClientCommit.error]).toEqual(['ILLEGAL_GENERATION', 'GROUP_ID_NOT_FOUND'])
   })
 
   it('renew the session of the member', async () => {

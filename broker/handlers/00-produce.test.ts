@@ -11,10 +11,10 @@ const record = (value: string, key: string | null = null) => ({
   key: key === null ? null : Buffer.from(key),
   value: Buffer.from(value),
 })
-const plain = () => encodeBatch({ records: [record('a'), record('b')] })
+const validBatch = () => encodeBatch({ records: [record('a'), record('b')] })
 
 /** A valid batch with one changed field and an updated checksum. */
-function altered(change: (batch: Buffer) => void, batch = plain()): Buffer {
+function altered(change: (batch: Buffer) => void, batch = validBatch()): Buffer {
   change(batch)
   writeCrc(batch, 0, batch.length)
   return batch
@@ -37,17 +37,17 @@ describe('Produce', () => {
     'appends a batch and returns its base offset in v%i',
     async (version) => {
       await cluster.topic(`v${version}`, { assignment: [1] })
-      await cluster.produce(`v${version}`, plain(), { version })
-      const second = await cluster.produce(`v${version}`, plain(), { version })
+      await cluster.produce(`v${version}`, validBatch(), { version })
+      const second = await cluster.produce(`v${version}`, validBatch(), { version })
       expect(second).toMatchObject({ errorCode: 0, baseOffset: 2, logAppendTimeMs: -1 })
     },
   )
 
   it('accepts topics by id in v13', async () => {
     const topicId = await cluster.topic('by-id', { assignment: [1] })
-    expect(await cluster.produce('', plain(), { version: 13, topicId })).toMatchObject({ errorCode: 0 })
+    expect(await cluster.produce('', validBatch(), { version: 13, topicId })).toMatchObject({ errorCode: 0 })
     const unknownId = 'AAAAAAAAAAAAAAAAAAAAZQ'
-    expect(await errorOf(plain(), { version: 13, topicId: unknownId })).toBe('UNKNOWN_TOPIC_ID')
+    expect(await errorOf(validBatch(), { version: 13, topicId: unknownId })).toBe('UNKNOWN_TOPIC_ID')
   })
 
   it.each([
@@ -71,10 +71,10 @@ describe('Produce', () => {
     ],
     ['no records', () => altered((b) => b.writeInt32BE(0, BATCH_OFFSETS.recordCount)), 'INVALID_RECORD'],
     ['a control batch', () => encodeBatch({ records: [record('a')], isControl: true }), 'INVALID_RECORD'],
-    ['two batches', () => Buffer.concat([plain(), plain()]), 'INVALID_RECORD'],
+    ['two batches', () => Buffer.concat([validBatch(), validBatch()]), 'INVALID_RECORD'],
     ['noise', () => Buffer.alloc(100, 7), 'CORRUPT_MESSAGE'],
     ['nothing', () => Buffer.alloc(0), 'INVALID_RECORD'],
-    ['an incomplete batch', () => plain().subarray(0, 70), 'CORRUPT_MESSAGE'],
+    ['an incomplete batch', () => validBatch().subarray(0, 70), 'CORRUPT_MESSAGE'],
     [
       'an unknown compression',
       () => altered((b) => b.writeInt16BE(7, BATCH_OFFSETS.attributes)),
@@ -87,14 +87,14 @@ describe('Produce', () => {
   })
 
   it('rejects a missing topic, a missing partition and a partition that another broker leads', async () => {
-    expect(await errorOf(plain(), { partition: 9 })).toBe('UNKNOWN_TOPIC_OR_PARTITION')
-    expect(await errorOf(plain(), { partition: -1 })).toBe('UNKNOWN_TOPIC_OR_PARTITION')
-    expect(errorNameOf((await cluster.produce('nowhere', plain())).errorCode)).toBe(
+    expect(await errorOf(validBatch(), { partition: 9 })).toBe('UNKNOWN_TOPIC_OR_PARTITION')
+    expect(await errorOf(validBatch(), { partition: -1 })).toBe('UNKNOWN_TOPIC_OR_PARTITION')
+    expect(errorNameOf((await cluster.produce('nowhere', validBatch())).errorCode)).toBe(
       'UNKNOWN_TOPIC_OR_PARTITION',
     )
-    const elsewhere = await cluster.produce('t', plain(), { partition: 1 })
-    expect(errorNameOf(elsewhere.errorCode)).toBe('NOT_LEADER_OR_FOLLOWER')
-    expect(elsewhere.currentLeader.leaderId).toBe(2)
+    const nonLeaderResponse = await cluster.produce('t', validBatch(), { partition: 1 })
+    expect(errorNameOf(nonLeaderResponse.errorCode)).toBe('NOT_LEADER_OR_FOLLOWER')
+    expect(nonLeaderResponse.currentLeader.leaderId).toBe(2)
   })
 
   it('allows only the admin client to write to internal topics', async () => {
@@ -104,7 +104,7 @@ describe('Produce', () => {
   })
 
   it.each([7, 2, -2, 32_767])('rejects acks=%i', async (acks) => {
-    expect(await errorOf(plain(), { acks })).toBe('INVALID_REQUIRED_ACKS')
+    expect(await errorOf(validBatch(), { acks })).toBe('INVALID_REQUIRED_ACKS')
   })
 
   it.each([8, 9, 12])(
@@ -118,8 +118,8 @@ describe('Produce', () => {
   )
 
   it('rejects a batch that is larger than max.message.bytes', async () => {
-    const big = encodeBatch({ records: [record('x'.repeat(200))] })
-    expect(errorNameOf((await cluster.produce('small', big)).errorCode)).toBe('MESSAGE_TOO_LARGE')
+    const largeBatch = encodeBatch({ records: [record('x'.repeat(200))] })
+    expect(errorNameOf((await cluster.produce('small', largeBatch)).errorCode)).toBe('MESSAGE_TOO_LARGE')
   })
 
   it('sends no response with acks=0, and closes the connection after an error', async () => {
@@ -136,7 +136,7 @@ describe('Produce', () => {
         9,
       )
     const before = (await cluster.fetch('t', 0)).highWatermark
-    oneWay(plain())
+    oneWay(validBatch())
     await expect.poll(async () => (await cluster.fetch('t', 0)).highWatermark).toBe(before + 2)
     expect(client.isClosed).toBe(false)
     oneWay(Buffer.from('noise'))
@@ -146,7 +146,7 @@ describe('Produce', () => {
   it.each([0, 1, 2])(
     'rejects v%i, although the broker advertises it (librdkafka needs this to enable compression)',
     async (version) => {
-      expect(await errorOf(plain(), { version })).toBe('UNSUPPORTED_VERSION')
+      expect(await errorOf(validBatch(), { version })).toBe('UNSUPPORTED_VERSION')
     },
   )
 
@@ -154,13 +154,13 @@ describe('Produce', () => {
     await cluster.topic('full', { assignment: [1] })
     const disk = cluster.disks.get(1)
     if (disk === undefined) throw new TypeError('broker 1 has a disk')
-    expect(await cluster.produce('full', plain())).toMatchObject({ errorCode: 0, baseOffset: 0 })
+    expect(await cluster.produce('full', validBatch())).toMatchObject({ errorCode: 0, baseOffset: 0 })
     disk.freeBytes = 40
-    expect(errorNameOf((await cluster.produce('full', plain())).errorCode)).toBe('KAFKA_STORAGE_ERROR')
+    expect(errorNameOf((await cluster.produce('full', validBatch())).errorCode)).toBe('KAFKA_STORAGE_ERROR')
     disk.freeBytes = Number.POSITIVE_INFINITY
-    expect(await cluster.produce('full', plain())).toMatchObject({ errorCode: 0, baseOffset: 2 })
+    expect(await cluster.produce('full', validBatch())).toMatchObject({ errorCode: 0, baseOffset: 2 })
     const fetched = await cluster.fetch('full', 0)
     expect(fetched).toMatchObject({ errorCode: 0, highWatermark: 4 })
-    expect(fetched.records?.length).toBe(2 * plain().length)
+    expect(fetched.records?.length).toBe(2 * validBatch().length)
   })
 })

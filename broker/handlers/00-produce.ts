@@ -56,7 +56,7 @@ export const produceHandler = brokerHandler({
     const { order } = context.services.verifier
     const checked = topicsWithSchemas(request, context)
     if (request.transactionalId === null && checked.length === 0 && !order.isWaiting(context.session)) {
-      return process(request, context, UNCHECKED)
+      return process(request, context, NO_CHECKS)
     }
     return order.run(
       context.session,
@@ -72,7 +72,7 @@ interface Checks {
   readonly refused: RefusedRecords
 }
 
-const UNCHECKED: Checks = { verified: NOTHING_VERIFIED, refused: new Map() }
+const NO_CHECKS: Checks = { verified: NOTHING_VERIFIED, refused: new Map() }
 
 function check(
   request: ProduceRequest,
@@ -80,7 +80,7 @@ function check(
   checkedTopics: readonly CheckedTopic[],
 ): Checks | Promise<Checks> {
   const verified = verifyTransaction(request, context)
-  if (checkedTopics.length === 0 && !(verified instanceof Promise)) return { ...UNCHECKED, verified }
+  if (checkedTopics.length === 0 && !(verified instanceof Promise)) return { ...NO_CHECKS, verified }
   return Promise.all([verified, findRefusedRecords(checkedTopics, context)]).then(([result, refused]) => ({
     verified: result,
     refused,
@@ -197,7 +197,7 @@ function errorResponse(
   services: BrokerServices,
 ): ProduceResponsePartitionInput {
   const image = topic === undefined ? undefined : services.image.topics.get(topic)?.partitions[index]
-  const isElsewhere = error.errorName === 'NOT_LEADER_OR_FOLLOWER' && image !== undefined
+  const hasOtherLeader = error.errorName === 'NOT_LEADER_OR_FOLLOWER' && image !== undefined
   return {
     index,
     errorCode: error.code,
@@ -205,7 +205,9 @@ function errorResponse(
     logStartOffset: -1,
     errorMessage: error.message,
     recordErrors: recordErrorsOf(error),
-    ...(isElsewhere ? { currentLeader: { leaderId: image.leaderId, leaderEpoch: image.leaderEpoch } } : {}),
+    ...(hasOtherLeader
+      ? { currentLeader: { leaderId: image.leaderId, leaderEpoch: image.leaderEpoch } }
+      : {}),
   }
 }
 

@@ -63,8 +63,8 @@ describe('Fetch', () => {
     const waiting = cluster.fetch('slow', 0, { maxWaitMs: 4_000 })
     await cluster.produce('slow', { records: [record('late')] })
     expect(offsetsOf((await waiting).records)).toEqual([0])
-    const nothing = await cluster.fetch('slow', 1, { maxWaitMs: 20 })
-    expect(nothing).toMatchObject({ errorCode: 0, records: Buffer.alloc(0) })
+    const emptyResponse = await cluster.fetch('slow', 1, { maxWaitMs: 20 })
+    expect(emptyResponse).toMatchObject({ errorCode: 0, records: Buffer.alloc(0) })
   })
 
   it('rejects topics with compression.type=zstd in requests before v10', async () => {

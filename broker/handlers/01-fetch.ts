@@ -11,7 +11,7 @@ import { type BrokerServices, brokerHandler } from './services.ts'
 const READ_COMMITTED = 1
 
 /** As in Kafka, only unexpected errors count as failed fetches. */
-const FAILED_READS: ReadonlySet<number> = new Set([
+const FAILED_READ_ERRORS: ReadonlySet<number> = new Set([
   errorCode('CORRUPT_MESSAGE'),
   errorCode('UNKNOWN_SERVER_ERROR'),
 ])
@@ -52,18 +52,18 @@ export const fetchHandler = brokerHandler({
     const firstBytes = bytesOf(first.results)
     first.lease.release()
     return new Promise<FetchResponseInput>((resolve) => {
-      let enough: FetchAttempt | null = null
+      let sufficientRead: FetchAttempt | null = null
       context.services.replicas.wait(
         {
           check: () => {
             const shouldRead = firstBytes + growth() >= request.minBytes || hasLeaderChanged()
             if (!shouldRead) return false
             const latest = attempt(request, plan, context)
-            if (isEnough(request, latest.results)) enough = latest
+            if (isEnough(request, latest.results)) sufficientRead = latest
             else latest.lease.release()
-            return enough !== null
+            return sufficientRead !== null
           },
-          complete: () => resolve(respond(plan, enough ?? attempt(request, plan, context), context)),
+          complete: () => resolve(respond(plan, sufficientRead ?? attempt(request, plan, context), context)),
         },
         { partitions: watched, maxWaitMs: request.maxWaitMs, signal: context.session.closed },
       )
@@ -200,7 +200,7 @@ function respond(
   for (const { partition, sizeBytes, partitionResponse } of results) {
     const topic = partition?.topic ?? null
     metrics.topics.meters.TotalFetchRequests.mark(topic)
-    if (FAILED_READS.has(partitionResponse.errorCode ?? 0))
+    if (FAILED_READ_ERRORS.has(partitionResponse.errorCode ?? 0))
       metrics.topics.meters.FailedFetchRequests.mark(topic)
     if (followerId !== null && partition?.isThrottledAsLeader) leaderQuota.record(sizeBytes)
     if (partition === null || sizeBytes === 0) continue

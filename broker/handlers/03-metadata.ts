@@ -55,8 +55,8 @@ export function reachableBrokers({
   brokerId,
 }: Pick<BrokerServices, 'image' | 'brokerId'>): BrokerImage[] {
   const unfenced = image.unfencedBrokers()
-  const own = image.brokers.get(brokerId)
-  return unfenced.length > 0 || own === undefined ? unfenced : [own]
+  const localBroker = image.brokers.get(brokerId)
+  return unfenced.length > 0 || localBroker === undefined ? unfenced : [localBroker]
 }
 
 /**

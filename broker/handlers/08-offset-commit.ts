@@ -89,16 +89,16 @@ function checkTopic(
   const name = isById ? services.replicas.topicName(topic.topicId) : topic.name
   if (name !== undefined && !session.check('READ', 'TOPIC', name))
     return deny(topic, 'TOPIC_AUTHORIZATION_FAILED')
-  const known = name === undefined ? undefined : services.image.topics.get(name)
+  const topicImage = name === undefined ? undefined : services.image.topics.get(name)
   return topic.partitions.map((partition): CheckedPartition => {
-    if (known?.partitions[partition.partitionIndex] === undefined) {
-      const isUnknownId = isById && known === undefined
+    if (topicImage?.partitions[partition.partitionIndex] === undefined) {
+      const isUnknownId = isById && topicImage === undefined
       return { error: isUnknownId ? 'UNKNOWN_TOPIC_ID' : 'UNKNOWN_TOPIC_OR_PARTITION', offset: null }
     }
     return {
       error: null,
       offset: {
-        topic: known.name,
+        topic: topicImage.name,
         partition: partition.partitionIndex,
         offset: partition.committedOffset,
         leaderEpoch: partition.committedLeaderEpoch,

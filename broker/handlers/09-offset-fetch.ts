@@ -46,7 +46,7 @@ async function fetchSingleGroup(
   context: Context,
 ): Promise<OffsetFetchResponseInput> {
   try {
-    return { topics: await fetchAllowed(groupId, topics, { requireStable }, context), errorCode: 0 }
+    return { topics: await fetchAuthorizedOffsets(groupId, topics, { requireStable }, context), errorCode: 0 }
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error
     if (context.version >= FIRST_VERSION_WITH_GROUP_ERROR) return { topics: [], errorCode: error.code }
@@ -65,7 +65,7 @@ async function fetchGroup(
       return { groupId, topics: await fetchById(group, requireStable, context), errorCode: 0 }
     return {
       groupId,
-      topics: await fetchAllowed(groupId, group.topics, optionsOf(group, requireStable), context),
+      topics: await fetchAuthorizedOffsets(groupId, group.topics, optionsOf(group, requireStable), context),
       errorCode: 0,
     }
   } catch (error) {
@@ -78,26 +78,26 @@ async function fetchById(group: OffsetFetchRequestGroup, requireStable: boolean,
   const { services } = context
   const { groupId, topics } = group
   if (topics === null) {
-    const found = await fetchAllowed(groupId, null, optionsOf(group, requireStable), context)
+    const found = await fetchAuthorizedOffsets(groupId, null, optionsOf(group, requireStable), context)
     return found.flatMap((topic) => {
       const topicId = services.image.topics.get(topic.name)?.topicId
       return topicId === undefined ? [] : [{ ...topic, topicId }]
     })
   }
-  const named = topics.map((topic) => ({ topic, name: services.replicas.topicName(topic.topicId) }))
-  const known = named.flatMap(({ topic, name }) =>
+  const namedTopics = topics.map((topic) => ({ topic, name: services.replicas.topicName(topic.topicId) }))
+  const knownTopics = namedTopics.flatMap(({ topic, name }) =>
     name === undefined ? [] : [{ name, partitionIndexes: topic.partitionIndexes }],
   )
-  const found = await fetchAllowed(groupId, known, optionsOf(group, requireStable), context)
+  const found = await fetchAuthorizedOffsets(groupId, knownTopics, optionsOf(group, requireStable), context)
   let next = 0
-  return named.map(({ topic, name }) => {
+  return namedTopics.map(({ topic, name }) => {
     const result = name === undefined ? unknownTopic(topic) : found[next++]
     return { topicId: topic.topicId ?? ZERO_UUID, partitions: result?.partitions ?? [] }
   })
 }
 
 /** Fetches the offsets of the topics that the client may describe. @throws KafkaError GROUP_AUTHORIZATION_FAILED. */
-async function fetchAllowed(
+async function fetchAuthorizedOffsets(
   groupId: string,
   topics: readonly TopicPartitions[] | null,
   options: Parameters<BrokerServices['groups']['fetchOffsets']>[2],

@@ -25,9 +25,12 @@ describe('FindCoordinator', () => {
 
   it.each([0, 1, 2, 3])('returns the same coordinator from every broker in v%i', async (version) => {
     await expect.poll(async () => (await single('g', version)).errorCode).toBe(0)
-    const here = await single('g', version)
-    const there = await cluster.call(findCoordinator, { key: 'g' }, { version, broker: 2 })
-    expect([here.nodeId, here.port]).toEqual([there.nodeId, cluster.portOf(here.nodeId)])
+    const firstResponse = await single('g', version)
+    const otherBrokerResponse = await cluster.call(findCoordinator, { key: 'g' }, { version, broker: 2 })
+    expect([firstResponse.nodeId, firstResponse.port]).toEqual([
+      otherBrokerResponse.nodeId,
+      cluster.portOf(firstResponse.nodeId),
+    ])
   })
 
   it.each([4, 5, 6])('returns a result for every key of a request in v%i', async (version) => {
@@ -49,18 +52,18 @@ describe('FindCoordinator', () => {
   })
 
   it('returns the coordinators of share partitions from v6 onwards', async () => {
-    const known = 'g:AAECAwQFBgcICQoLDA0ODw:0'
+    const validKey = 'g:AAECAwQFBgcICQoLDA0ODw:0'
     const send = async (version: number) => {
       const { coordinators } = await cluster.call(
         findCoordinator,
-        { keyType: SHARE, coordinatorKeys: [known, 'g'] },
+        { keyType: SHARE, coordinatorKeys: [validKey, 'g'] },
         { version },
       )
       return coordinators.map(({ errorCode }) => errorNameOf(errorCode))
     }
     await expect.poll(() => send(6)).toEqual(['NONE', 'INVALID_REQUEST'])
     expect(await send(5)).toEqual(['INVALID_REQUEST', 'INVALID_REQUEST'])
-    expect(errorNameOf((await single(known, 3, SHARE)).errorCode)).toBe('INVALID_REQUEST')
+    expect(errorNameOf((await single(validKey, 3, SHARE)).errorCode)).toBe('INVALID_REQUEST')
   })
 
   it('rejects unsupported key types', async () => {

@@ -10,11 +10,11 @@ describe('Heartbeat', () => {
     async (version) => {
       const fixture = new GroupFixture()
       const { a, generation } = await fixture.stablePair()
-      const beat = async (memberId: string) => {
+      const sendHeartbeat = async (memberId: string) => {
         const request = { groupId: 'shop', generationId: generation, memberId }
         return errorNameOf((await fixture.call(heartbeatHandler, heartbeat, { version, request })).errorCode)
       }
-      expect([await beat(a), await beat('stranger')]).toEqual(['NONE', 'UNKNOWN_MEMBER_ID'])
+      expect([await sendHeartbeat(a), await sendHeartbeat('stranger')]).toEqual(['NONE', 'UNKNOWN_MEMBER_ID'])
     },
   )
 })

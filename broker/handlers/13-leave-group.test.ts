@@ -41,7 +41,10 @@ describe('LeaveGroup', () => {
     const unknown = await fixture.call(leaveGroupHandler, leaveGroup, call)
     expect(errorNameOf(unknown.members[0]?.errorCode ?? 0)).toBe('UNKNOWN_MEMBER_ID')
     fixture.moveCoordinator({ leaderId: 2, leaderEpoch: 1, partitionEpoch: 1 })
-    const elsewhere = await fixture.call(leaveGroupHandler, leaveGroup, call)
-    expect([errorNameOf(elsewhere.errorCode), elsewhere.members]).toEqual(['NOT_COORDINATOR', []])
+    const wrongCoordinatorResponse = await fixture.call(leaveGroupHandler, leaveGroup, call)
+    expect([errorNameOf(wrongCoordinatorResponse.errorCode), wrongCoordinatorResponse.members]).toEqual([
+      'NOT_COORDINATOR',
+      [],
+    ])
   })
 })

@@ -16,8 +16,8 @@ export const leaveGroupHandler = brokerHandler({
     if (version >= FIRST_VERSION_WITH_MEMBER_LIST) {
       return { errorCode: 0, members: await services.groups.leaveGroup(request.groupId, request.members) }
     }
-    const leaving = [{ memberId: request.memberId, groupInstanceId: null }]
-    const [outcome] = await services.groups.leaveGroup(request.groupId, leaving)
+    const leavingMembers = [{ memberId: request.memberId, groupInstanceId: null }]
+    const [outcome] = await services.groups.leaveGroup(request.groupId, leavingMembers)
     return { errorCode: outcome?.errorCode ?? 0, members: [] }
   },
   fail: (error) => ({ errorCode: error.code, members: [] }),

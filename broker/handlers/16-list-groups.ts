@@ -10,7 +10,7 @@ export const listGroupsHandler = brokerHandler({
   api: listGroups,
   versions: { min: 0, max: 5 },
   handle(request, { services, session }) {
-    const seesAll = session.authorize('DESCRIBE', 'CLUSTER', CLUSTER_NAME)
+    const mayDescribeAll = session.authorize('DESCRIBE', 'CLUSTER', CLUSTER_NAME)
     const matchesState = filterOf(request.statesFilter)
     const matchesType = filterOf(request.typesFilter)
     return {
@@ -18,7 +18,7 @@ export const listGroupsHandler = brokerHandler({
       groups: services.groups
         .listGroups()
         .filter(({ groupState, groupType }) => matchesState(groupState) && matchesType(groupType))
-        .filter(({ groupId }) => seesAll || session.authorize('DESCRIBE', 'GROUP', groupId)),
+        .filter(({ groupId }) => mayDescribeAll || session.authorize('DESCRIBE', 'GROUP', groupId)),
     }
   },
   fail: (error) => ({ errorCode: error.code, groups: [] }),

@@ -53,10 +53,10 @@ describe('CreateTopics', () => {
       version,
     )
     expect(topics[0]).toMatchObject({ errorCode: 0, numPartitions: 3, replicationFactor: 1 })
-    const returned = new Map((topics[0]?.configs ?? []).map((config) => [config.name, config]))
-    expect(returned.get('retention.ms')).toMatchObject({ value: '1000', configSource: DYNAMIC_TOPIC })
-    expect(returned.get('cleanup.policy')).toMatchObject({ value: 'delete', configSource: DEFAULT })
-    expect(returned.size).toBeGreaterThan(25)
+    const returnedConfigs = new Map((topics[0]?.configs ?? []).map((config) => [config.name, config]))
+    expect(returnedConfigs.get('retention.ms')).toMatchObject({ value: '1000', configSource: DYNAMIC_TOPIC })
+    expect(returnedConfigs.get('cleanup.policy')).toMatchObject({ value: 'delete', configSource: DEFAULT })
+    expect(returnedConfigs.size).toBeGreaterThan(25)
   })
 
   it.each([

@@ -52,13 +52,13 @@ export const addPartitionsToTxnHandler = brokerHandler({
       verifyOnly: false,
       clientVersion: TRANSACTION_PROTOCOL_V1,
     })
-    const known: PartitionErrors = (topic, partition) => {
+    const partitionErrors: PartitionErrors = (topic, partition) => {
       const error = errorsOf(topic, partition)
       return error === 'PRODUCER_FENCED' && version < FIRST_VERSION_WITH_PRODUCER_FENCED
         ? 'INVALID_PRODUCER_EPOCH'
         : error
     }
-    return { errorCode: 0, resultsByTopicV3AndBelow: resultsOf(request.v3AndBelowTopics, known) }
+    return { errorCode: 0, resultsByTopicV3AndBelow: resultsOf(request.v3AndBelowTopics, partitionErrors) }
   },
   fail: (error, request) => ({
     errorCode: error.code,
@@ -81,9 +81,9 @@ async function addOrVerify(
   }
   try {
     if (transaction.verifyOnly) {
-      const present = await services.transactions.partitionsOf(transactionalId, producer)
+      const addedPartitions = await services.transactions.partitionsOf(transactionalId, producer)
       return (topic, partition) =>
-        present.get(topic)?.has(partition) === true ? 'NONE' : 'TRANSACTION_ABORTABLE'
+        addedPartitions.get(topic)?.has(partition) === true ? 'NONE' : 'TRANSACTION_ABORTABLE'
     }
     await services.transactions.addPartitions(transactionalId, producer, {
       partitions: new Map(topics.map(({ name, partitions }) => [name, new Set(partitions)])),

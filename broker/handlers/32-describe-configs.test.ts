@@ -71,7 +71,7 @@ describe('DescribeConfigs', () => {
   it('returns the broker’s id, listeners and data directories', async () => {
     const listener = `PLAINTEXT://127.0.0.1:${cluster.portOf(1)}`
     const { byName } = await send(CONFIG_RESOURCE.BROKER, '1')
-    const own = {
+    const nodeConfigs = {
       'node.id': '1',
       'broker.id': '1',
       'process.roles': 'broker',
@@ -81,7 +81,7 @@ describe('DescribeConfigs', () => {
       'log.dir': '/node-1',
       'log.dirs': '/node-1',
     }
-    for (const [name, value] of Object.entries(own))
+    for (const [name, value] of Object.entries(nodeConfigs))
       expect(byName.get(name)).toMatchObject({ name, value, configSource: STATIC_BROKER })
   })
 

@@ -14,9 +14,12 @@ export const describeDelegationTokenHandler = brokerHandler({
     requireTokenAccess(session)
     const { tokenSecretKey: secretKey } = services
     if (secretKey === null) throw new KafkaError('DELEGATION_TOKEN_AUTH_DISABLED')
-    const wanted = owners?.map(({ principalType, principalName }) => `${principalType}:${principalName}`)
+    const requestedOwners = owners?.map(
+      ({ principalType, principalName }) => `${principalType}:${principalName}`,
+    )
     const tokens = [...services.image.security.tokens.values()].filter(
-      (token) => (wanted === undefined || wanted.includes(token.owner)) && isVisible(token, session),
+      (token) =>
+        (requestedOwners === undefined || requestedOwners.includes(token.owner)) && isVisible(token, session),
     )
     return { errorCode: 0, tokens: tokens.map((token) => describe(token, secretKey)) }
   },

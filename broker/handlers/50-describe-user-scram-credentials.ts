@@ -39,9 +39,9 @@ export const describeUserScramCredentialsHandler = brokerHandler({
 function credentialsByUser(credentials: Iterable<UserScramCredentialRecord>) {
   const byUser = new Map<string, { mechanism: number; iterations: number }[]>()
   for (const { name, mechanism, iterations } of credentials) {
-    const known = byUser.get(name) ?? []
-    byUser.set(name, known)
-    known.push({ mechanism, iterations })
+    const userCredentials = byUser.get(name) ?? []
+    byUser.set(name, userCredentials)
+    userCredentials.push({ mechanism, iterations })
   }
   return byUser
 }

@@ -22,11 +22,11 @@ describe('UpdateFeatures', () => {
       { version },
     )
 
-  const described = (broker: number, version = 4) =>
+  const requestApiVersions = (broker: number, version = 4) =>
     cluster.call(apiVersions, { clientSoftwareName: 'test', clientSoftwareVersion: '1' }, { version, broker })
 
   const levelAt = async (broker: number) => {
-    const { finalizedFeatures } = await described(broker)
+    const { finalizedFeatures } = await requestApiVersions(broker)
     return finalizedFeatures.find(({ name }) => name === 'transaction.version')?.maxVersionLevel
   }
 
@@ -37,16 +37,16 @@ describe('UpdateFeatures', () => {
   ])(
     'changes a feature level in v%i, and every broker returns the new level with a higher epoch',
     async (version, down, up) => {
-      const { finalizedFeaturesEpoch: epochBefore } = await described(1)
-      const lowered = await update(version, down)
-      expect(errorNameOf(lowered.errorCode)).toBe('NONE')
-      expect(lowered.results.map(({ feature }) => feature)).toEqual(
+      const { finalizedFeaturesEpoch: epochBefore } = await requestApiVersions(1)
+      const downgradeResponse = await update(version, down)
+      expect(errorNameOf(downgradeResponse.errorCode)).toBe('NONE')
+      expect(downgradeResponse.results.map(({ feature }) => feature)).toEqual(
         version < 2 ? ['transaction.version'] : [],
       )
       for (const broker of [1, 2]) await cluster.until(async () => (await levelAt(broker)) === 1)
-      expect((await described(1)).finalizedFeaturesEpoch).toBeGreaterThan(epochBefore)
-      const raised = await update(version, { ...up, maxVersionLevel: 2 })
-      expect(errorNameOf(raised.errorCode)).toBe('NONE')
+      expect((await requestApiVersions(1)).finalizedFeaturesEpoch).toBeGreaterThan(epochBefore)
+      const upgradeResponse = await update(version, { ...up, maxVersionLevel: 2 })
+      expect(errorNameOf(upgradeResponse.errorCode)).toBe('NONE')
     },
   )
 
@@ -59,9 +59,12 @@ describe('UpdateFeatures', () => {
   it('omits disabled features, and for older clients also features with minimum level 0', async () => {
     await update(2, { feature: 'share.version', maxVersionLevel: 0, upgradeType: 2 }, { validateOnly: false })
     await cluster.until(
-      async () => !(await described(1)).finalizedFeatures.some(({ name }) => name === 'share.version'),
+      async () =>
+        !(await requestApiVersions(1)).finalizedFeatures.some(({ name }) => name === 'share.version'),
     )
-    expect((await described(1)).supportedFeatures.map(({ name }) => name)).toContain('share.version')
-    expect((await described(1, 3)).supportedFeatures.map(({ name }) => name)).toEqual(['metadata.version'])
+    expect((await requestApiVersions(1)).supportedFeatures.map(({ name }) => name)).toContain('share.version')
+    expect((await requestApiVersions(1, 3)).supportedFeatures.map(({ name }) => name)).toEqual([
+      'metadata.version',
+    ])
   })
 })

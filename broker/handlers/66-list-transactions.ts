@@ -14,8 +14,10 @@ export const listTransactionsHandler = brokerHandler({
   api: listTransactions,
   versions: { min: 0, max: 2 },
   handle(request, { services, session }) {
-    const known = new Set<string>(TRANSACTION_STATES)
-    const states = new Set(request.stateFilters.filter((state) => known.has(state)) as TransactionState[]) // `known` has only these states
+    const knownStates = new Set<string>(TRANSACTION_STATES)
+    const states = new Set(
+      request.stateFilters.filter((state) => knownStates.has(state)) as TransactionState[],
+    ) // `knownStates` has only these states
     const producerIds = new Set(request.producerIdFilters)
     const pattern = patternOf(request.transactionalIdPattern)
     const nowMs = services.runtime.clock.nowMs()
@@ -35,7 +37,7 @@ export const listTransactionsHandler = brokerHandler({
       }))
     return {
       errorCode: 0,
-      unknownStateFilters: request.stateFilters.filter((state) => !known.has(state)),
+      unknownStateFilters: request.stateFilters.filter((state) => !knownStates.has(state)),
       transactionStates,
     }
   },

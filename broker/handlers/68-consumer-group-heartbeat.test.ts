@@ -14,7 +14,7 @@ import { consumerGroupDescribeHandler } from './69-consumer-group-describe.ts'
 const NOT_REQUESTED = -2_147_483_648
 const VERSIONS = [0, 1]
 
-const joining = {
+const joinRequest = {
   groupId: 'shop',
   memberId: 'a',
   memberEpoch: 0,
@@ -23,11 +23,11 @@ const joining = {
   topicPartitions: [],
 }
 
-async function joined(version = 1): Promise<GroupFixture> {
+async function fixtureWithMember(version = 1): Promise<GroupFixture> {
   const fixture = new GroupFixture()
   const response = await fixture.call(consumerGroupHeartbeatHandler, consumerGroupHeartbeat, {
     version,
-    request: joining,
+    request: joinRequest,
   })
   expect(response).toMatchObject({
     errorCode: 0,
@@ -41,13 +41,13 @@ async function joined(version = 1): Promise<GroupFixture> {
 
 describe('ConsumerGroupHeartbeat', () => {
   it.each(VERSIONS)('adds a member in v%i', async (version) => {
-    await joined(version)
+    await fixtureWithMember(version)
   })
 
   it('returns an error for an invalid request', async () => {
     const response = await new GroupFixture().call(consumerGroupHeartbeatHandler, consumerGroupHeartbeat, {
       version: 1,
-      request: { ...joining, topicPartitions: null },
+      request: { ...joinRequest, topicPartitions: null },
     })
     expect(errorOf(response)).toBe('INVALID_REQUEST')
     expect(response.errorMessage).toBe('TopicPartitions must be empty when (re-)joining.')
@@ -58,7 +58,7 @@ describe('ConsumerGroupDescribe', () => {
   it.each(VERSIONS)(
     'returns members with both assignments, and an error for missing groups, in v%i',
     async (version) => {
-      const fixture = await joined()
+      const fixture = await fixtureWithMember()
       const { groups } = await fixture.call(consumerGroupDescribeHandler, consumerGroupDescribe, {
         version,
         request: { groupIds: ['shop', 'other', ''], includeAuthorizedOperations: true },
@@ -99,23 +99,23 @@ describe('ConsumerGroupDescribe', () => {
 
 describe('a request of the classic protocol for a consumer group', () => {
   it('lists the group with its type', async () => {
-    const fixture = await joined()
-    const listed = async (typesFilter: string[]) => {
+    const fixture = await fixtureWithMember()
+    const listGroupsOfType = async (typesFilter: string[]) => {
       const request = { statesFilter: [], typesFilter }
       return (await fixture.call(listGroupsHandler, listGroups, { version: 5, request })).groups
     }
-    expect(await listed([])).toEqual([
+    expect(await listGroupsOfType([])).toEqual([
       { groupId: 'shop', protocolType: 'consumer', groupState: 'Stable', groupType: 'consumer' },
     ])
-    expect(await listed(['Consumer'])).toHaveLength(1)
-    expect(await listed(['classic', 'share'])).toEqual([])
+    expect(await listGroupsOfType(['Consumer'])).toHaveLength(1)
+    expect(await listGroupsOfType(['classic', 'share'])).toEqual([])
   })
 
   it.each([
     [5, 'NONE', null],
     [6, 'GROUP_ID_NOT_FOUND', 'Group shop is not a classic group.'],
   ])('returns an error for the group, as if it was missing, in v%i', async (version, error, message) => {
-    const fixture = await joined()
+    const fixture = await fixtureWithMember()
     const request = { groups: ['shop'], includeAuthorizedOperations: false }
     const { groups } = await fixture.call(describeGroupsHandler, describeGroups, { version, request })
     expect(errorOf(groups[0])).toBe(error)
@@ -123,7 +123,7 @@ describe('a request of the classic protocol for a consumer group', () => {
   })
 
   it('returns committed offsets to members with the correct epoch', async () => {
-    const fixture = await joined()
+    const fixture = await fixtureWithMember()
     const fetch = async (memberEpoch: number) => {
       const group = { groupId: 'shop', memberId: 'a', memberEpoch, topics: null }
       const { groups } = await fixture.call(offsetFetchHandler, offsetFetch, {

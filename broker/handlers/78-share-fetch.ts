@@ -52,8 +52,8 @@ export const shareFetchHandler = brokerHandler({
     requireFeature(services.image, 'share.version')
     const member = memberOf(request)
     context.session.require('READ', 'GROUP', member.groupId)
-    const named = partitionsOf(request.topics)
-    const acknowledged = named.filter(({ batches }) => batches.length > 0)
+    const requestedPartitions = partitionsOf(request.topics)
+    const acknowledged = requestedPartitions.filter(({ batches }) => batches.length > 0)
     checkRenewal(request)
     if (request.shareSessionEpoch === INITIAL_EPOCH && acknowledged.length > 0) {
       throw new KafkaError(
@@ -61,14 +61,14 @@ export const shareFetchHandler = brokerHandler({
         'The first request of a session cannot contain acknowledgements',
       )
     }
-    const session = sessionFor(request, { member, named }, context)
-    const acknowledging = acknowledgeReadable(context, {
+    const session = sessionFor(request, { member, requestedPartitions }, context)
+    const pendingAcknowledgements = acknowledgeReadable(context, {
       member,
       acknowledged,
       mayRenew: request.isRenewAck,
     })
     if (session === null) {
-      const results = await acknowledging
+      const results = await pendingAcknowledgements
       await services.share.closeSession(member)
       return respond(member, { fetched: [], acknowledged: results, isFull: false }, context)
     }
@@ -76,7 +76,7 @@ export const shareFetchHandler = brokerHandler({
     context.onSent(lease.release)
     const [fetched, results] = await Promise.all([
       request.isRenewAck ? [] : acquireRecords(request, { session, lease }, context),
-      acknowledging,
+      pendingAcknowledgements,
     ])
     const isFull = request.shareSessionEpoch === INITIAL_EPOCH && request.maxRecords !== 0
     return respond(member, { fetched, acknowledged: results, isFull }, context)
@@ -104,11 +104,14 @@ function checkRenewal(request: ShareFetchRequest): void {
  */
 function sessionFor(
   request: ShareFetchRequest,
-  { member, named }: { readonly member: SessionMember; readonly named: readonly SessionPartition[] },
+  {
+    member,
+    requestedPartitions,
+  }: { readonly member: SessionMember; readonly requestedPartitions: readonly SessionPartition[] },
   { services, session: clientSession }: Context,
 ): ShareSession | null {
   const { sessions } = services.share
-  const added = named.map(({ topicId, partition }) => ({ topicId, partition }))
+  const added = requestedPartitions.map(({ topicId, partition }) => ({ topicId, partition }))
   switch (request.shareSessionEpoch) {
     case INITIAL_EPOCH:
       return sessions.open(member, added, clientSession)

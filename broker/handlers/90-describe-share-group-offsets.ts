@@ -53,13 +53,13 @@ async function describe(
     services.groups.shareRequestsOf(groupId).partitionsToDescribe(groupId, topics),
     ({ topicName }) => session.authorize('DESCRIBE', 'TOPIC', topicName),
   )
-  const described = await Promise.all(
+  const describedPartitions = await Promise.all(
     named.map(async (each) => ({ ...each, partitionResponse: await describeOne(groupId, each, services) })),
   ) // the number of requested partitions, or of partitions in the group, limits the parallel tasks
   // If the client asks for all topics, the response contains only the topics that it may describe.
   const failed = topics === null ? [] : denied
   return byTopicName([
-    ...described,
+    ...describedPartitions,
     ...failed.map((each) => ({
       ...each,
       topicId: ZERO_UUID,

@@ -83,8 +83,8 @@ async function authorizationErrors({ key, request, version }: Row): Promise<Set<
 
 describe('access to every API', () => {
   it('is in this table', () => {
-    const tested = new Set([...ROWS.map(({ key }) => key), ...WITHOUT_ERROR])
-    expect([...brokerTable.keys()].filter((key) => !tested.has(key))).toEqual([])
+    const testedKeys = new Set([...ROWS.map(({ key }) => key), ...WITHOUT_ERROR])
+    expect([...brokerTable.keys()].filter((key) => !testedKeys.has(key))).toEqual([])
   })
 
   it.each(ROWS.map((row) => [`${brokerTable.get(row.key)?.api.name} ${row.version ?? ''}`, row] as const))(

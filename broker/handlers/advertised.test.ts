@@ -8,7 +8,7 @@ import {
 } from '../base/kafka-releases.ts'
 import { brokerTable } from './table.ts'
 
-const served = (key: number) => brokerTable.get(key)?.versions ?? { min: 0, max: 0 }
+const supportedVersions = (key: number) => brokerTable.get(key)?.versions ?? { min: 0, max: 0 }
 
 describe('API versions by Kafka release', () => {
   it('returns all versions that the broker supports for the newest release', () => {
@@ -27,13 +27,13 @@ describe('API versions by Kafka release', () => {
   })
 
   it('returns the same versions as the original releases', () => {
-    expect(advertisedVersions('2.8', 0, served(0))).toEqual({ min: 0, max: 9 })
-    expect(advertisedVersions('3.7', 0, served(0))).toEqual({ min: 0, max: 10 })
-    expect(advertisedVersions('3.5', 1, served(1))).toEqual({ min: 4, max: 15 })
-    expect(advertisedVersions('2.8', 66, served(66))).toBeNull()
-    expect(advertisedVersions('3.0', 66, served(66))).toEqual({ min: 0, max: 0 })
-    expect(advertisedVersions('4.0', 11, served(11))).toEqual({ min: 2, max: 9 })
-    expect(advertisedVersions('4.1', 11, served(11))).toEqual({ min: 0, max: 9 })
+    expect(advertisedVersions('2.8', 0, supportedVersions(0))).toEqual({ min: 0, max: 9 })
+    expect(advertisedVersions('3.7', 0, supportedVersions(0))).toEqual({ min: 0, max: 10 })
+    expect(advertisedVersions('3.5', 1, supportedVersions(1))).toEqual({ min: 4, max: 15 })
+    expect(advertisedVersions('2.8', 66, supportedVersions(66))).toBeNull()
+    expect(advertisedVersions('3.0', 66, supportedVersions(66))).toEqual({ min: 0, max: 0 })
+    expect(advertisedVersions('4.0', 11, supportedVersions(11))).toEqual({ min: 2, max: 9 })
+    expect(advertisedVersions('4.1', 11, supportedVersions(11))).toEqual({ min: 0, max: 9 })
   })
 
   it('accepts a release number with or without a patch version', () => {

@@ -9,7 +9,7 @@ import type { Session } from './session.ts'
 export const OPERATIONS_NOT_REQUESTED = -2_147_483_648
 
 /** The operations that exist for a resource type. Source: AclEntry. */
-const SUPPORTED = {
+const OPERATIONS_BY_RESOURCE = {
   TOPIC: ['READ', 'WRITE', 'CREATE', 'DELETE', 'ALTER', 'DESCRIBE', 'DESCRIBE_CONFIGS', 'ALTER_CONFIGS'],
   GROUP: ['READ', 'DELETE', 'DESCRIBE', 'DESCRIBE_CONFIGS', 'ALTER_CONFIGS'],
   CLUSTER: [
@@ -24,9 +24,13 @@ const SUPPORTED = {
 } as const satisfies Partial<Record<ResourceType, readonly Operation[]>>
 
 /** Returns the allowed operations on a topic or group. */
-export function authorizedOperations(session: Session, type: keyof typeof SUPPORTED, name: string): number {
+export function authorizedOperations(
+  session: Session,
+  type: keyof typeof OPERATIONS_BY_RESOURCE,
+  name: string,
+): number {
   let bits = 0
-  for (const operation of SUPPORTED[type]) {
+  for (const operation of OPERATIONS_BY_RESOURCE[type]) {
     if (session.authorize(operation, type, name)) bits |= 1 << OPERATION[operation]
   }
   return bits

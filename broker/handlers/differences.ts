@@ -60,7 +60,7 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     key: 58,
-    text: 'Brokers check the permissions of clients and then forward requests to the controller. Only requests about delegation tokens are in an Envelope. In Kafka, all requests are, and the controller checks the permissions.',
+    text: 'Brokers check the permissions of clients and then forward requests to the controller. Only delegation token requests are wrapped in an Envelope. Kafka wraps all forwarded requests, and the controller checks the permissions.',
   },
   {
     key: 59,
@@ -84,7 +84,7 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     key: 71,
-    text: 'Client telemetry is always enabled. The broker validates the metrics and discards them. Kafka requires a plugin that receives the metrics.',
+    text: 'Client telemetry is always enabled. The broker validates the metrics and exposes their latest values as MBeans. Kafka requires a plugin that receives the metrics.',
   },
   {
     key: 78,

@@ -10,23 +10,23 @@ import { brokerTable, controllerTable } from './table.ts'
  */
 function fieldsOnlyInOlderVersions(fields: Fields, newest: number, path = ''): string[] {
   return Object.entries(fields).flatMap(([name, field]) => {
-    const here = `${path}${name}`
-    if (!includes(field.versions, newest)) return [here]
+    const fieldPath = `${path}${name}`
+    if (!includes(field.versions, newest)) return [fieldPath]
     const inner = field.kind === 'array' ? field.of : field
-    return inner.kind === 'struct' ? fieldsOnlyInOlderVersions(inner.fields, newest, `${here}.`) : []
+    return inner.kind === 'struct' ? fieldsOnlyInOlderVersions(inner.fields, newest, `${fieldPath}.`) : []
   })
 }
 
 describe('requests that brokers forward', () => {
   it('lose no field in the newest version, except for fields that a handler converts', async () => {
     const apis = await loadApis()
-    const lost = apis
+    const droppedFields = apis
       .filter(({ codec }) => brokerTable.has(codec.key) && controllerTable.has(codec.key))
       .filter(({ codec }) => codec.name !== 'Fetch' && codec.name !== 'ApiVersions') // both listeners handle this request themselves
       .flatMap(({ schema, codec }) =>
         fieldsOnlyInOlderVersions(schema.request, codec.maxVersion).map((field) => `${codec.name}.${field}`),
       )
-    expect(lost).toEqual([
+    expect(droppedFields).toEqual([
       'DeleteTopics.topicNames', // 20-delete-topics.ts converts the names to topics
       'UpdateFeatures.featureUpdates.allowDowngrade', // 57-update-features.ts converts it to the upgrade type
     ])
@@ -34,9 +34,9 @@ describe('requests that brokers forward', () => {
 
   it('have a controller handler for each version that the broker supports', () => {
     for (const [key, handler] of brokerTable) {
-      const there = controllerTable.get(key)
-      if (there === undefined || handler.api.name === 'Fetch') continue
-      expect(there.versions).toEqual(handler.versions)
+      const controllerHandler = controllerTable.get(key)
+      if (controllerHandler === undefined || handler.api.name === 'Fetch') continue
+      expect(controllerHandler.versions).toEqual(handler.versions)
     }
   })
 })

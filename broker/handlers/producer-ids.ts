@@ -10,7 +10,7 @@ export class ProducerIds {
   readonly #identity: () => { readonly brokerId: number; readonly brokerEpoch: number }
   #next = 0
   #end = 0
-  #fetching: Promise<void> | null = null
+  #pendingFetch: Promise<void> | null = null
 
   /** @param identity this broker's id and current epoch. */
   constructor(
@@ -27,8 +27,8 @@ export class ProducerIds {
    */
   async next(): Promise<number> {
     while (this.#next >= this.#end) {
-      this.#fetching ??= this.#fetchBlock().finally(() => (this.#fetching = null))
-      await this.#fetching
+      this.#pendingFetch ??= this.#fetchBlock().finally(() => (this.#pendingFetch = null))
+      await this.#pendingFetch
     }
     return this.#next++
   }

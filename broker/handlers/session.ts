@@ -41,7 +41,7 @@ export interface SessionSecurity {
 export const NO_SECURITY: SessionSecurity = { sasl: null, access: null, mapPrincipal: (name) => name }
 
 /** The error of a denied request for each resource type. */
-const DENIED: Readonly<Record<ResourceType, ErrorName>> = {
+const AUTHORIZATION_ERRORS: Readonly<Record<ResourceType, ErrorName>> = {
   TOPIC: 'TOPIC_AUTHORIZATION_FAILED',
   GROUP: 'GROUP_AUTHORIZATION_FAILED',
   CLUSTER: 'CLUSTER_AUTHORIZATION_FAILED',
@@ -121,7 +121,7 @@ export class Session {
    * @throws KafkaError, for example TOPIC_AUTHORIZATION_FAILED.
    */
   require(operation: Operation, type: ResourceType, name: string): void {
-    if (!this.check(operation, type, name)) throw new KafkaError(DENIED[type])
+    if (!this.check(operation, type, name)) throw new KafkaError(AUTHORIZATION_ERRORS[type])
   }
 
   /**

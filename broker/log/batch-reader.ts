@@ -41,9 +41,9 @@ export class BatchReader {
    */
   next(): { readonly header: BatchHeader; readonly bytes: Buffer } | null {
     if (this.isAtEnd) return null
-    this.#need(BATCH_HEADER_BYTES)
+    this.#ensureBuffered(BATCH_HEADER_BYTES)
     const { sizeBytes } = readBatchHeader(this.#bytes, this.#position - this.#windowStart)
-    this.#need(sizeBytes)
+    this.#ensureBuffered(sizeBytes)
     const header = readBatchHeader(this.#bytes, this.#position - this.#windowStart)
     if (!isCrcValid(this.#bytes, header)) throw this.#corrupt('the checksum of a batch does not match')
     this.#position += sizeBytes
@@ -60,7 +60,7 @@ export class BatchReader {
   }
 
   /** Loads `count` bytes from the current position into the window. */
-  #need(count: number): void {
+  #ensureBuffered(count: number): void {
     if (this.#position + count <= this.#windowStart + this.#windowBytes) return
     const remainingBytes = this.#segment.sizeBytes - this.#position
     if (count > remainingBytes || count > MAX_STORED_BATCH_BYTES) throw this.#corrupt('a batch is incomplete')

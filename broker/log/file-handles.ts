@@ -12,7 +12,7 @@ export const DEFAULT_FILE_HANDLES = 256
 export class FileHandles {
   readonly #disk: Disk
   readonly #capacity: number
-  readonly #open = new Map<string, DiskFile>()
+  readonly #openFiles = new Map<string, DiskFile>()
   #latest: DiskFile | null = null
 
   constructor(disk: Disk, capacity = DEFAULT_FILE_HANDLES) {
@@ -22,7 +22,7 @@ export class FileHandles {
   }
 
   get openCount(): number {
-    return this.#open.size
+    return this.#openFiles.size
   }
 
   /**
@@ -31,31 +31,31 @@ export class FileHandles {
    */
   get(path: string): DiskFile {
     if (this.#latest !== null && this.#latest.path === path) return this.#latest
-    const openFile = this.#open.get(path)
-    if (openFile === undefined && this.#open.size >= this.#capacity) this.#closeOldest()
+    const openFile = this.#openFiles.get(path)
+    if (openFile === undefined && this.#openFiles.size >= this.#capacity) this.#closeOldest()
     const file = openFile ?? this.#disk.open(path, { create: true })
     // Deletes and inserts the entry, because a map keeps the insertion order.
-    this.#open.delete(path)
-    this.#open.set(path, file)
+    this.#openFiles.delete(path)
+    this.#openFiles.set(path, file)
     this.#latest = file
     return file
   }
 
   /** Closes the file if it is open. Windows requires this before a file is renamed or deleted. */
   close(path: string): void {
-    const file = this.#open.get(path)
+    const file = this.#openFiles.get(path)
     if (file === undefined) return
-    this.#open.delete(path)
+    this.#openFiles.delete(path)
     this.#latest = null
     file.close()
   }
 
   closeAll(): void {
-    for (const path of this.#open.keys()) this.close(path)
+    for (const path of this.#openFiles.keys()) this.close(path)
   }
 
   #closeOldest(): void {
-    for (const path of this.#open.keys()) {
+    for (const path of this.#openFiles.keys()) {
       this.close(path)
       return
     }

@@ -16,7 +16,7 @@ import { wrapDiskErrors } from './storage-error.ts'
 
 const FUTURE_FOLDER = /^(.+-\d+)\.[0-9a-f]{32}-future$/
 
-interface Future {
+interface FutureLog {
   readonly folder: string
   readonly log: PartitionLog
 }
@@ -27,7 +27,7 @@ export class FutureLogs {
   readonly #runtime: Pick<Runtime, 'disk' | 'clock' | 'random'>
   readonly #logger: Logger
   readonly #handles: FileHandles
-  readonly #open = new Map<string, Future>()
+  readonly #openLogs = new Map<string, FutureLog>()
 
   constructor(options: {
     readonly directory: string
@@ -47,12 +47,12 @@ export class FutureLogs {
   }
 
   get(topic: string, partition: number): PartitionLog | undefined {
-    return this.#open.get(partitionDirectoryName(topic, partition))?.log
+    return this.#openLogs.get(partitionDirectoryName(topic, partition))?.log
   }
 
   /** All open future logs. */
   *logs(): Generator<PartitionLog> {
-    for (const { log } of this.#open.values()) yield log
+    for (const { log } of this.#openLogs.values()) yield log
   }
 
   /**
@@ -68,7 +68,7 @@ export class FutureLogs {
   }): PartitionLog {
     const { topic, partition, topicId } = request
     const name = partitionDirectoryName(topic, partition)
-    const openFuture = this.#open.get(name)
+    const openFuture = this.#openLogs.get(name)
     if (openFuture?.log.topicId === topicId) return openFuture.log
     const { disk, random } = this.#runtime
     const existingFolder = this.#folders().find(
@@ -88,7 +88,7 @@ export class FutureLogs {
       logger: this.#logger,
       handles: this.#handles,
     })
-    this.#open.set(name, { folder, log })
+    this.#openLogs.set(name, { folder, log })
     return log
   }
 
@@ -103,32 +103,32 @@ export class FutureLogs {
    */
   release(topic: string, partition: number): string {
     const name = partitionDirectoryName(topic, partition)
-    const future = this.#open.get(name)
+    const future = this.#openLogs.get(name)
     if (future === undefined) throw new KafkaError('REPLICA_NOT_AVAILABLE', `${name} has no future replica`)
-    this.#open.delete(name)
+    this.#openLogs.delete(name)
     future.log.closeWithoutSync()
     return future.folder
   }
 
   /** Closes all future logs. Copying continues after the next start. Never throws. */
   async close(): Promise<void> {
-    for (const { log } of this.#open.values()) {
+    for (const { log } of this.#openLogs.values()) {
       await log.close().catch((error: unknown) => {
         this.#logger.warn('future replica not closed cleanly', { reason: describeError(error) })
       })
     }
-    this.#open.clear()
+    this.#openLogs.clear()
   }
 
   /** Releases all files without writing. */
   closeWithoutWriting(): void {
-    for (const { log } of this.#open.values()) log.closeWithoutWriting()
-    this.#open.clear()
+    for (const { log } of this.#openLogs.values()) log.closeWithoutWriting()
+    this.#openLogs.clear()
   }
 
   #removeAllBut(name: string, keptPath: string | null): void {
-    this.#open.get(name)?.log.closeWithoutWriting()
-    this.#open.delete(name)
+    this.#openLogs.get(name)?.log.closeWithoutWriting()
+    this.#openLogs.delete(name)
     wrapDiskErrors(`Removing future replicas of ${name}`, () => {
       for (const folder of this.#folders()) {
         if (folder.name === name && folder.path !== keptPath) this.#runtime.disk.removeTree(folder.path)

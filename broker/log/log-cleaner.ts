@@ -104,7 +104,7 @@ export class LogCleaner {
   async #cleanAll(): Promise<void> {
     const finishedLogs = new Set<PartitionLog>()
     while (!this.#isStopped) {
-      const dirtiest = await this.#dirtiest(finishedLogs)
+      const dirtiest = await this.#findDirtiestLog(finishedLogs)
       if (dirtiest === null) return
       // Each log is compacted at most once per run. Otherwise, a log that stays dirty would be compacted
       // forever.
@@ -119,7 +119,7 @@ export class LogCleaner {
   }
 
   /** Finds the log with the highest dirty ratio. Checks the logs in small groups, because there may be thousands. */
-  #dirtiest(finishedLogs: ReadonlySet<PartitionLog>): Promise<Candidate | null> {
+  #findDirtiestLog(finishedLogs: ReadonlySet<PartitionLog>): Promise<Candidate | null> {
     const { clock } = this.#options
     const nowMs = clock.nowMs()
     const logs = this.#options.logs()[Symbol.iterator]()

@@ -526,11 +526,11 @@ export class LogManager {
   #writeCheckpoint(file: string, offsets: ReadonlyMap<string, number>): void {
     const path = this.#runtime.disk.join(this.directory, file)
     const content = formatOffsetCheckpoint(offsets)
-    const isThere = this.#runtime.disk.exists(path)
-    if (isThere && this.#writtenCheckpoints.get(file) === content) return
+    const fileExists = this.#runtime.disk.exists(path)
+    if (fileExists && this.#writtenCheckpoints.get(file) === content) return
     wrapDiskErrors(`Writing ${file}`, () =>
       this.#accessDirectory(() => {
-        if (!isThere) this.#requireFolders()
+        if (!fileExists) this.#requireFolders()
         // The checkpoint is not synced, because a sync would block the event loop. A lost checkpoint only makes
         // recovery slower.
         replaceWithoutSync(this.#runtime.disk, path, content)

@@ -59,7 +59,7 @@ export interface ProducerEntry {
 export class ProducerStates {
   readonly #entries = new Map<Int64, ProducerEntry>()
   /** First offset of each open transaction by producer id, in the order in which the transactions began. */
-  readonly #open = new Map<Int64, number>()
+  readonly #openTransactions = new Map<Int64, number>()
   /** Ended transactions whose marker is not below the high watermark yet. */
   #unreplicatedEnds: EndedTransaction[] = []
   readonly #verifications = new VerificationStates()
@@ -196,7 +196,7 @@ export class ProducerStates {
    */
   get firstUnstableOffset(): number | null {
     let first: number | null = null
-    for (const offset of this.#open.values()) {
+    for (const offset of this.#openTransactions.values()) {
       first = offset
       break
     }
@@ -209,7 +209,7 @@ export class ProducerStates {
    * offset after the marker.
    */
   lastStableOffsetAfter(endedTransaction: EndedTransaction): number {
-    for (const offset of this.#open.values()) return offset
+    for (const offset of this.#openTransactions.values()) return offset
     return endedTransaction.lastOffset + 1
   }
 
@@ -247,7 +247,7 @@ export class ProducerStates {
     const endedTransaction = marker === null ? null : this.#end(entry, header, marker)
     if (header.isTransactional && !header.isControl && entry.currentTransactionFirstOffset < 0) {
       entry.currentTransactionFirstOffset = header.baseOffset
-      this.#open.set(header.producerId, header.baseOffset)
+      this.#openTransactions.set(header.producerId, header.baseOffset)
     }
     this.#removeOldestAboveLimit()
     assert(entry.batches.length <= RETAINED_BATCHES, 'the number of retained batches is limited')
@@ -272,7 +272,7 @@ export class ProducerStates {
 
   clear(): void {
     this.#entries.clear()
-    this.#open.clear()
+    this.#openTransactions.clear()
     this.#unreplicatedEnds = []
   }
 
@@ -284,7 +284,8 @@ export class ProducerStates {
       (entry) => entry.currentTransactionFirstOffset >= 0,
     )
     openProducers.sort((a, b) => a.currentTransactionFirstOffset - b.currentTransactionFirstOffset)
-    for (const entry of openProducers) this.#open.set(entry.producerId, entry.currentTransactionFirstOffset)
+    for (const entry of openProducers)
+      this.#openTransactions.set(entry.producerId, entry.currentTransactionFirstOffset)
     this.#removeOldestAboveLimit()
   }
 
@@ -308,7 +309,7 @@ export class ProducerStates {
     const firstOffset = entry.currentTransactionFirstOffset
     entry.coordinatorEpoch = marker.coordinatorEpoch
     entry.currentTransactionFirstOffset = -1
-    this.#open.delete(entry.producerId)
+    this.#openTransactions.delete(entry.producerId)
     if (firstOffset < 0) return null // the transaction has no records in this partition
     const endedTransaction = {
       producerId: entry.producerId,

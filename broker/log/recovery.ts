@@ -202,14 +202,14 @@ function recoverSegment(
 
 function recoverFrom(options: RecoveryOptions, segments: readonly Segment[]): Segment[] {
   const segmentsToKeep: Segment[] = []
-  let isEnded = false
+  let foundCorruption = false
   for (const [index, segment] of segments.entries()) {
     const previousEnd = segmentsToKeep.at(-1)?.nextOffset ?? segment.baseOffset
     const gap = segment.baseOffset - previousEnd
     // Each segment begins where the previous segment ends. A gap means that the previous segment has lost its
     // last batches.
-    if (isEnded || (gap !== 0 && gap <= MAX_RELATIVE_OFFSET)) {
-      isEnded = true
+    if (foundCorruption || (gap !== 0 && gap <= MAX_RELATIVE_OFFSET)) {
+      foundCorruption = true
       options.logger.warn('deleted a segment after a corrupt one', { path: segment.path })
       removeSegment(options.disk, segment)
       continue
@@ -225,7 +225,7 @@ function recoverFrom(options: RecoveryOptions, segments: readonly Segment[]): Se
       options.epochs.assign(header.partitionLeaderEpoch, header.baseOffset)
     })
     if (index < segments.length - 1) segment.finishTimeIndex()
-    isEnded = cutBytes > 0
+    foundCorruption = cutBytes > 0
     segmentsToKeep.push(segment)
   }
   assert(segments.length === 0 || segmentsToKeep.length > 0, 'recovery keeps at least the first segment')

@@ -93,8 +93,8 @@ export class VerificationStates {
     const verification = this.#verifications.get(header.producerId)
     if (verification === undefined) return
     // This is the marker of the previous transaction. Its epoch is the epoch of the next transaction.
-    const isOfNext = verification.increasesEpoch && verification.epoch === header.producerEpoch
-    if (header.isControl && isOfNext) return
+    const isForNextTransaction = verification.increasesEpoch && verification.epoch === header.producerEpoch
+    if (header.isControl && isForNextTransaction) return
     this.#verifications.delete(header.producerId)
   }
 

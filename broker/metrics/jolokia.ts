@@ -74,17 +74,19 @@ async function run(request: Request, context: Context): Promise<unknown> {
 
 async function read(request: Request, { registry, signal }: Context): Promise<unknown> {
   const { attribute = [], mbean: name = '' } = request
-  const wanted = new Set([attribute].flat())
+  const requestedAttributes = new Set([attribute].flat())
   const found = new Map<string, Attributes>()
   await registry.visit(patternOf(request), signal, (mbean) => {
-    const entries = Object.entries(mbean.read()).filter(([key]) => wanted.size === 0 || wanted.has(key))
+    const entries = Object.entries(mbean.read()).filter(
+      ([key]) => requestedAttributes.size === 0 || requestedAttributes.has(key),
+    )
     found.set(formatObjectName(mbean), Object.fromEntries(entries))
   })
   const [first] = found.values()
   if (first === undefined) throw new JolokiaError('noMBean', `No MBean matches ${name}.`)
   if (/(?<!\\)[*?]/.test(name))
     return Object.fromEntries([...found].filter(([, values]) => Object.keys(values).length > 0))
-  const values = [...wanted].map((key) => partOf(first, key))
+  const values = [...requestedAttributes].map((key) => partOf(first, key))
   return typeof attribute === 'string' ? values[0] : first
 }
 

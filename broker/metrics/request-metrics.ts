@@ -113,8 +113,8 @@ export class ApiMetrics {
 
   /** Updates the rates and the sampling ratio. Call it every second. */
   tick(nowMs: number): void {
-    const timedShare = Math.min(1, TIMED_PER_SECOND / (this.completedCount - this.#countAtTick))
-    this.#selectionLimit = (SELECTION_RANGE * timedShare) | 0
+    const samplingRatio = Math.min(1, TIMED_PER_SECOND / (this.completedCount - this.#countAtTick))
+    this.#selectionLimit = (SELECTION_RANGE * samplingRatio) | 0
     this.#countAtTick = this.completedCount
     this.updateMeters()
     for (const meter of this.versions.values()) meter.mark(0, nowMs)
@@ -141,8 +141,8 @@ export class RequestMetrics {
 
   /** `name` is the name of an API, `FetchConsumer` or `FetchFollower`. */
   of(name: string): ApiMetrics {
-    const known = this.#apis.get(name)
-    if (known !== undefined) return known
+    const existingMetrics = this.#apis.get(name)
+    if (existingMetrics !== undefined) return existingMetrics
     const api = new ApiMetrics(this.clock, name)
     this.#apis.set(name, api)
     return api

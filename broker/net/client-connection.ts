@@ -33,7 +33,7 @@ const TRANSFER_CHECK_MS = 2_000
 const MAX_TRANSFER_MS = 120_000
 
 /** A connection is replaced after this fraction of its SASL session lifetime. Kafka's clients use 85 to 95 %. */
-const USED_LIFETIME = 0.85
+const RECONNECT_LIFETIME_FRACTION = 0.85
 
 interface PendingRequest {
   readonly decode: (reader: Reader) => unknown
@@ -100,7 +100,8 @@ export class ClientConnection {
     this.#clientId = clientId
     const { expiresAtMs = null } = connection
     const nowMs = runtime.clock.nowMs()
-    this.#outdatedAtMs = expiresAtMs === null ? null : nowMs + (expiresAtMs - nowMs) * USED_LIFETIME
+    this.#outdatedAtMs =
+      expiresAtMs === null ? null : nowMs + (expiresAtMs - nowMs) * RECONNECT_LIFETIME_FRACTION
     this.#assembler = new FrameAssembler({ maxFrameBytes: MAX_RESPONSE_BYTES, pool: buffers })
     connection.handle({
       onData: (chunk) => this.#receive(chunk),

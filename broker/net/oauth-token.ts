@@ -10,7 +10,7 @@ import { KafkaError } from '../wire/kafka-error.ts'
 const REQUEST_TIMEOUT_MS = 10 * SECOND_MS
 
 /** A token is used for this fraction of its lifetime. */
-const USED_SHARE = 0.8
+const REFRESH_LIFETIME_FRACTION = 0.8
 
 /** Statuses from this value up are server errors, which are retriable. */
 const FIRST_SERVER_ERROR = 500
@@ -55,7 +55,7 @@ export async function requestOauthToken(
   if (cached !== undefined && nowMs < cached.renewAtMs) return cached.token
   const { token, lifetimeSeconds } = await request(client, route)
   tokens.delete(key)
-  tokens.set(key, { token, renewAtMs: nowMs + lifetimeSeconds * SECOND_MS * USED_SHARE })
+  tokens.set(key, { token, renewAtMs: nowMs + lifetimeSeconds * SECOND_MS * REFRESH_LIFETIME_FRACTION })
   const [oldest] = tokens.keys()
   if (tokens.size > MAX_TOKENS && oldest !== undefined) tokens.delete(oldest)
   return token

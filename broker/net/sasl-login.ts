@@ -54,7 +54,7 @@ export function startExchange(
 ): SaslExchange {
   switch (login.mechanism) {
     case 'PLAIN':
-      return plain(login)
+      return plainExchange(login)
     case 'SCRAM-SHA-256':
     case 'SCRAM-SHA-512':
       return scram(login)
@@ -67,7 +67,13 @@ export function startExchange(
   }
 }
 
-async function* plain({ username, password }: { readonly username: string; readonly password: string }) {
+async function* plainExchange({
+  username,
+  password,
+}: {
+  readonly username: string
+  readonly password: string
+}) {
   yield Buffer.from(`\0${username}\0${password}`)
 }
 

@@ -49,7 +49,7 @@ export function securedNetwork(
         proxy: proxy ?? undefined,
       })
       if (sasl === null) return connection
-      const authenticated = new HandedOverConnection(connection)
+      const authenticated = new SwitchableConnection(connection)
       try {
         const timeoutMs = Math.max(1, options.timeoutMs)
         authenticated.expiresAtMs = await authenticate(authenticated, {
@@ -136,7 +136,7 @@ function unusedListen(): never {
 }
 
 /** A connection whose handler can be replaced. The SASL exchange uses it first, then passes it to the caller. */
-class HandedOverConnection implements NetworkConnection {
+class SwitchableConnection implements NetworkConnection {
   expiresAtMs: number | null = null
   readonly #connection: NetworkConnection
   #handler: ConnectionHandler | null = null

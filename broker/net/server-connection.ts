@@ -67,7 +67,7 @@ export interface ConnectionCounters {
   requests: number
 }
 
-const TLS_CLIENT =
+const TLS_CLIENT_MESSAGE =
   'The client uses TLS, but this listener does not: set security.protocol of the client to PLAINTEXT or SASL_PLAINTEXT'
 
 /** Returns true if the bytes start a TLS handshake: type 22, version 3. */
@@ -205,7 +205,7 @@ export class ServerConnection {
         ),
       )
     } catch (error) {
-      this.#closeWithError(isTlsHandshake(chunk) ? TLS_CLIENT : 'malformed frame', error)
+      this.#closeWithError(isTlsHandshake(chunk) ? TLS_CLIENT_MESSAGE : 'malformed frame', error)
       return
     }
     this.#connection.cork()

@@ -159,9 +159,9 @@ export class BrokerLifecycle {
   }
 
   async #waitForHeartbeat(): Promise<void> {
-    const woken = new AbortController()
-    this.#wake = () => woken.abort()
-    const signal = AbortSignal.any([woken.signal, this.#stopped.signal])
+    const wakeUp = new AbortController()
+    this.#wake = () => wakeUp.abort()
+    const signal = AbortSignal.any([wakeUp.signal, this.#stopped.signal])
     await delay(this.#clock, this.#heartbeatIntervalMs, signal).catch(() => {}) // aborted when a heartbeat is requested, or when the broker stops
   }
 

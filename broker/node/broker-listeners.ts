@@ -58,7 +58,7 @@ interface OpenListener {
 /** Opens and closes the listeners. */
 export class BrokerListeners {
   readonly #options: BrokerListenersOptions
-  #open: OpenListener[] = []
+  #openListeners: OpenListener[] = []
   #cancelCertificateCheck: () => void = () => {}
 
   constructor(options: BrokerListenersOptions) {
@@ -74,7 +74,7 @@ export class BrokerListeners {
     for (const settings of all) {
       const tls = identity !== null && usesTls(settings.protocol) ? { identity } : null
       const listener = this.#createListener(settings, tls)
-      this.#open.push({ settings, listener, port: await listener.open() })
+      this.#openListeners.push({ settings, listener, port: await listener.open() })
     }
     if (!hasTls) return
     let version = versionOfFiles(security)
@@ -88,22 +88,22 @@ export class BrokerListeners {
 
   async close(): Promise<void> {
     this.#cancelCertificateCheck()
-    await Promise.all(this.#open.map(({ listener }) => listener.close())) // a broker has only a few listeners
+    await Promise.all(this.#openListeners.map(({ listener }) => listener.close())) // a broker has only a few listeners
   }
 
   /** The port of the first listener for clients. */
   get port(): number {
-    return this.#open.find(({ settings }) => settings.name !== INTERNAL_LISTENER)?.port ?? 0
+    return this.#openListeners.find(({ settings }) => settings.name !== INTERNAL_LISTENER)?.port ?? 0
   }
 
   /** The ports by listener name. */
   get ports(): Readonly<Record<string, number>> {
-    return Object.fromEntries(this.#open.map(({ settings, port }) => [settings.name, port]))
+    return Object.fromEntries(this.#openListeners.map(({ settings, port }) => [settings.name, port]))
   }
 
   /** The addresses for the registration. The first one is for connections between brokers. */
   get endpoints(): readonly EndpointImage[] {
-    return this.#open.map(({ settings: { name, protocol, advertisedHost }, port }) => ({
+    return this.#openListeners.map(({ settings: { name, protocol, advertisedHost }, port }) => ({
       name,
       host: advertisedHost ?? this.#options.host,
       port,
@@ -114,16 +114,18 @@ export class BrokerListeners {
   /** The configs of the listeners, as in `server.properties`. */
   get configs(): ReadonlyMap<string, string> {
     const { host, security } = this.#options
-    const own = this.#open.map(({ settings: { name }, port }) => `${name}://${host}:${port}`)
+    const listenerUrls = this.#openListeners.map(
+      ({ settings: { name }, port }) => `${name}://${host}:${port}`,
+    )
     const advertised = this.endpoints.map(
       (endpoint) => `${endpoint.name}://${endpoint.host}:${endpoint.port}`,
     )
     const addresses = [
-      ['listeners', own.join(',')],
+      ['listeners', listenerUrls.join(',')],
       ['advertised.listeners', advertised.join(',')],
     ] as const
     if (security === null) return new Map(addresses)
-    const protocols = this.#open.map(({ settings }) => `${settings.name}:${settings.protocol}`)
+    const protocols = this.#openListeners.map(({ settings }) => `${settings.name}:${settings.protocol}`)
     return new Map([
       ...addresses,
       ['listener.security.protocol.map', protocols.join(',')],
@@ -133,20 +135,20 @@ export class BrokerListeners {
   }
 
   get connectionCount(): number {
-    return this.#open.reduce((sum, { listener }) => sum + listener.connectionCount, 0)
+    return this.#openListeners.reduce((sum, { listener }) => sum + listener.connectionCount, 0)
   }
 
   get bytesIn(): number {
-    return this.#open.reduce((sum, { listener }) => sum + listener.counters.bytesIn, 0)
+    return this.#openListeners.reduce((sum, { listener }) => sum + listener.counters.bytesIn, 0)
   }
 
   get bytesOut(): number {
-    return this.#open.reduce((sum, { listener }) => sum + listener.counters.bytesOut, 0)
+    return this.#openListeners.reduce((sum, { listener }) => sum + listener.counters.bytesOut, 0)
   }
 
   /** The listeners for clients share max.connections. Clients cannot use up the connections of the internal listener. */
   #otherConnectionCount(name: string): number {
-    return this.#open
+    return this.#openListeners
       .filter(({ settings }) => settings.name !== name && settings.name !== INTERNAL_LISTENER)
       .reduce((sum, { listener }) => sum + listener.connectionCount, 0)
   }
@@ -156,8 +158,8 @@ export class BrokerListeners {
     const { settings, logger } = this.#options
     try {
       const identity = readTlsIdentity(settings)
-      for (const { listener, settings: own } of this.#open)
-        if (usesTls(own.protocol)) listener.replaceIdentity(identity)
+      for (const { listener, settings: listenerUrls } of this.#openListeners)
+        if (usesTls(listenerUrls.protocol)) listener.replaceIdentity(identity)
       logger.info('certificate reloaded', { file: settings.tls.keyStore })
     } catch (error) {
       if (!(error instanceof NetworkError) && !(error instanceof Error)) throw error

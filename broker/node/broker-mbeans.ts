@@ -129,15 +129,15 @@ function registerReplicas(registry: MBeanRegistry, { replicas, runtime, configs 
   registry.add(`${prefix},name=FailedIsrUpdatesPerSec`, () =>
     replicas.metrics.failedIsrUpdates.attributes('failedUpdates'),
   )
-  const followed = () => [...replicas.partitions()].filter(({ isLeader }) => !isLeader)
+  const followerPartitions = () => [...replicas.partitions()].filter(({ isLeader }) => !isLeader)
   registry.addGauges('kafka.server:type=ReplicaFetcherManager,clientId=Replica', {
-    MaxLag: () => followed().reduce((most, { lagRecords }) => Math.max(most, lagRecords), 0),
+    MaxLag: () => followerPartitions().reduce((most, { lagRecords }) => Math.max(most, lagRecords), 0),
     MinFetchRate: () => replicas.minFetchRate,
   })
   registry.addEach(
     'kafka.server:type=FetcherLagMetrics,name=ConsumerLag',
     () =>
-      followed().map(
+      followerPartitions().map(
         (partition) =>
           [
             { clientId: `ReplicaFetcherThread-0-${partition.image.leaderId}`, ...propertiesOf(partition) },

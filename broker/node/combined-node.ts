@@ -22,13 +22,13 @@ export async function startCombinedNode(
   logger: Logger,
 ): Promise<RunningNode> {
   const resources = new DisposableStack()
-  const own = options.controllers.find(({ nodeId }) => nodeId === options.nodeId)
+  const localController = options.controllers.find(({ nodeId }) => nodeId === options.nodeId)
   try {
     const controller = await startControllerNode(
       runtime,
       {
         ...options,
-        port: own?.port ?? 0,
+        port: localController?.port ?? 0,
         dataDirectory: runtime.disk.join(options.dataDirectory, METADATA_FOLDER),
       },
       logger.child('controller'),

@@ -116,10 +116,13 @@ class SecretFiles {
     ) {
       return { key, certificate: new X509Certificate(stored).toString() }
     }
-    const fresh = create(nowMs)
-    this.write(`${name}.key`, fresh.key)
-    this.write(`${name}.pem`, name === 'ca' ? fresh.certificate : `${fresh.key}${fresh.certificate}`)
-    return fresh
+    const newCertificate = create(nowMs)
+    this.write(`${name}.key`, newCertificate.key)
+    this.write(
+      `${name}.pem`,
+      name === 'ca' ? newCertificate.certificate : `${newCertificate.key}${newCertificate.certificate}`,
+    )
+    return newCertificate
   }
 
   #read(name: string): string | null {

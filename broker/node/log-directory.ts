@@ -22,8 +22,8 @@ export function claimLogDirectory(
 ): Uuid {
   const { disk, random } = runtime
   disk.makeDirectory(owner.dataDirectory)
-  const known = readMetaProperties(disk, owner.dataDirectory)
-  if (known === null) {
+  const storedProperties = readMetaProperties(disk, owner.dataDirectory)
+  if (storedProperties === null) {
     const directoryId = newUuid(random)
     writeMetaProperties(disk, owner.dataDirectory, {
       clusterId: owner.clusterId,
@@ -32,13 +32,13 @@ export function claimLogDirectory(
     })
     return directoryId
   }
-  if (known.clusterId !== owner.clusterId || known.nodeId !== owner.nodeId) {
+  if (storedProperties.clusterId !== owner.clusterId || storedProperties.nodeId !== owner.nodeId) {
     throw new KafkaError(
       'INCONSISTENT_CLUSTER_ID',
-      `${owner.dataDirectory} belongs to node ${known.nodeId} of cluster ${known.clusterId}, not to node ${owner.nodeId} of ${owner.clusterId}`,
+      `${owner.dataDirectory} belongs to node ${storedProperties.nodeId} of cluster ${storedProperties.clusterId}, not to node ${owner.nodeId} of ${owner.clusterId}`,
     )
   }
-  return known.directoryId
+  return storedProperties.directoryId
 }
 
 /**

@@ -71,15 +71,15 @@ class NodeFile implements DiskFile {
   write(chunks: readonly Uint8Array[], position: number): void {
     try {
       let at = position
-      const only = chunks.length === 1 ? chunks[0] : undefined
-      if (only === undefined) {
+      const singleChunk = chunks.length === 1 ? chunks[0] : undefined
+      if (singleChunk === undefined) {
         const expected = chunks.reduce((sum, chunk) => sum + chunk.length, 0)
         const count = fs.writevSync(this.#descriptor, chunks, at)
         if (count === expected) return
         at += count
         writeAll(this.#descriptor, Buffer.concat(chunks).subarray(count), at)
       } else {
-        writeAll(this.#descriptor, only, at)
+        writeAll(this.#descriptor, singleChunk, at)
       }
     } catch (error) {
       throw diskError(this.path, error)

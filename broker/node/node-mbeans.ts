@@ -117,16 +117,16 @@ function registerMemory(registry: MBeanRegistry): void {
       NonHeapMemoryUsage: { init: -1, used: heap.external_memory, committed: heap.external_memory, max: -1 },
     }
   })
-  const young = { CollectionCount: 0, CollectionTime: 0 }
-  const old = { ...young }
+  const youngGeneration = { CollectionCount: 0, CollectionTime: 0 }
+  const old = { ...youngGeneration }
   new PerformanceObserver((list) => {
     for (const entry of list.getEntries()) {
       const { kind }: { readonly kind?: number } = Object(Reflect.get(entry, 'detail'))
-      const collector = kind === constants.NODE_PERFORMANCE_GC_MINOR ? young : old
+      const collector = kind === constants.NODE_PERFORMANCE_GC_MINOR ? youngGeneration : old
       collector.CollectionCount += 1
       collector.CollectionTime += entry.duration
     }
   }).observe({ entryTypes: ['gc'] })
-  registry.add('java.lang:type=GarbageCollector,name=V8 Young Generation', () => young)
+  registry.add('java.lang:type=GarbageCollector,name=V8 Young Generation', () => youngGeneration)
   registry.add('java.lang:type=GarbageCollector,name=V8 Old Generation', () => old)
 }

@@ -61,7 +61,7 @@ export function canSharePorts(): boolean {
 async function openShared(request: PortRequest): Promise<PortListener | null> {
   const first = request.port === 0 ? await openFreePort(request) : await openRequested(request)
   if (first === null) return null
-  const { claim, server } = first
+  const { portLock, server } = first
   const port = portOf(server)
   const servers = [server]
   while (servers.length < SOCKETS_PER_PORT) {
@@ -69,33 +69,33 @@ async function openShared(request: PortRequest): Promise<PortListener | null> {
     if (next === null) break // the sockets that are already open are sufficient
     servers.push(next)
   }
-  return { port, close: () => close([...servers, claim]) }
+  return { port, close: () => close([...servers, portLock]) }
 }
 
-interface ClaimedSocket {
-  readonly claim: net.Server
+interface LockedSocket {
+  readonly portLock: net.Server
   readonly server: net.Server
 }
 
-async function openRequested(request: PortRequest): Promise<ClaimedSocket | null> {
-  const claim = await claimPort(request)
+async function openRequested(request: PortRequest): Promise<LockedSocket | null> {
+  const portLock = await lockPort(request)
   try {
     // This socket does not share the port, so it fails if any other process listens on the port.
     await close([await open(request, { reusePort: false })])
-    return { claim, server: await open(request, { reusePort: true }) }
+    return { portLock, server: await open(request, { reusePort: true }) }
   } catch (error) {
-    await close([claim])
+    await close([portLock])
     if (isAddressInUse(error)) throw error
     return null
   }
 }
 
-async function openFreePort(request: PortRequest): Promise<ClaimedSocket | null> {
+async function openFreePort(request: PortRequest): Promise<LockedSocket | null> {
   for (let attempt = 1; ; attempt += 1) {
     const server = await open(request, { reusePort: true }).catch(() => null)
     if (server === null) return null
     try {
-      return { claim: await claimPort({ ...request, port: portOf(server) }), server }
+      return { portLock: await lockPort({ ...request, port: portOf(server) }), server }
     } catch (error) {
       await close([server])
       if (attempt === MAX_PORT_ATTEMPTS) throw error
@@ -107,17 +107,17 @@ async function openFreePort(request: PortRequest): Promise<ClaimedSocket | null>
  * Locks the port by opening an abstract Unix socket named after it. The operating system releases the lock when the
  * process ends. Rejects with EADDRINUSE.
  */
-function claimPort({ host, port }: PortRequest): Promise<net.Server> {
-  return listening(net.createServer(), { path: `\0loupe-port-${host}:${port}` })
+function lockPort({ host, port }: PortRequest): Promise<net.Server> {
+  return listen(net.createServer(), { path: `\0loupe-port-${host}:${port}` })
 }
 
 function open(request: PortRequest, { reusePort }: { readonly reusePort: boolean }): Promise<net.Server> {
   const { host, port, onSocket } = request
   const server = net.createServer({ noDelay: true, pauseOnConnect: true }, onSocket)
-  return listening(server, { host, port, backlog: LISTEN_BACKLOG, exclusive: true, reusePort })
+  return listen(server, { host, port, backlog: LISTEN_BACKLOG, exclusive: true, reusePort })
 }
 
-function listening(server: net.Server, options: net.ListenOptions): Promise<net.Server> {
+function listen(server: net.Server, options: net.ListenOptions): Promise<net.Server> {
   return new Promise((resolve, reject) => {
     server.once('error', reject)
     server.listen(options, () => {

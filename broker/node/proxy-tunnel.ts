@@ -4,7 +4,7 @@ import type net from 'node:net'
 import { type Duplex } from 'node:stream'
 import { NetworkError, type ProxyServer } from '../base/network.ts'
 import { nodeHttp } from '../http/node-http.ts'
-import { throughSsh } from './ssh-tunnel.ts'
+import { openSshTunnel } from './ssh-tunnel.ts'
 
 interface Target {
   readonly host: string
@@ -16,7 +16,7 @@ interface Target {
 /** Returns a socket that is connected to the target. Rejects with NetworkError PROXY, or with the signal's reason. */
 export async function openTunnel(proxy: ProxyServer, target: Target): Promise<Duplex> {
   try {
-    const socket = await { socks5: throughSocks, http: throughHttp, ssh: throughSsh }[proxy.type](
+    const socket = await { socks5: openSocksTunnel, http: openHttpTunnel, ssh: openSshTunnel }[proxy.type](
       proxy,
       target,
     )
@@ -35,7 +35,7 @@ export async function openTunnel(proxy: ProxyServer, target: Target): Promise<Du
   throw target.signal?.reason
 }
 
-async function throughSocks({ host, port, login }: ProxyServer, target: Target): Promise<net.Socket> {
+async function openSocksTunnel({ host, port, login }: ProxyServer, target: Target): Promise<net.Socket> {
   const { SocksClient } = await import('socks') // loaded on first use, because every node imports this file
   const credentials = login === null ? {} : { userId: login.username, password: login.password }
   const { socket } = await SocksClient.createConnection({
@@ -47,7 +47,7 @@ async function throughSocks({ host, port, login }: ProxyServer, target: Target):
   return socket.setNoDelay(true)
 }
 
-function throughHttp({ host, port, login }: ProxyServer, target: Target): Promise<net.Socket> {
+function openHttpTunnel({ host, port, login }: ProxyServer, target: Target): Promise<net.Socket> {
   const credentials = login === null ? '' : `${login.username}:${login.password}`
   return new Promise((resolve, reject) => {
     const request = nodeHttp.request({

@@ -33,9 +33,9 @@ export class RegisteredSchemas implements SchemaLookup {
   readonly #recordNames = new Map<number, string>()
   readonly #idsByGuid = new Map<string, number>()
   /** The read that started last. Reads run one after another. */
-  #reading: Promise<void> = Promise.resolve()
+  #lastRead: Promise<void> = Promise.resolve()
   /** The next read, if it has not started yet. All records that arrive before its start use it. */
-  #next: Promise<void> | null = null
+  #nextRead: Promise<void> | null = null
 
   constructor(options: RegisteredSchemasOptions) {
     this.#options = options
@@ -49,7 +49,7 @@ export class RegisteredSchemas implements SchemaLookup {
 
   async stop(): Promise<void> {
     await this.#client?.close()
-    await this.#reading.catch(() => {}) // the caller of `isRegistered` has received the error
+    await this.#lastRead.catch(() => {}) // the caller of `isRegistered` has received the error
   }
 
   #isKnown(key: SchemaKey, subjectOf: (recordName: string) => string): boolean {
@@ -61,14 +61,14 @@ export class RegisteredSchemas implements SchemaLookup {
 
   /** Reads all schemas that are committed now. */
   #refresh(): Promise<void> {
-    this.#next ??= this.#reading
+    this.#nextRead ??= this.#lastRead
       .catch(() => {}) // the next read can succeed
       .then(() => {
-        this.#next = null
-        this.#reading = this.#read()
-        return this.#reading
+        this.#nextRead = null
+        this.#lastRead = this.#read()
+        return this.#lastRead
       })
-    return this.#next
+    return this.#nextRead
   }
 
   async #read(): Promise<void> {

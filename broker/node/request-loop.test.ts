@@ -19,9 +19,9 @@ const HOST = '127.0.0.1'
 
 const runtime = { clock: systemClock, network: new MemoryNetwork() }
 
-const closing: (() => void | Promise<void>)[] = []
+const cleanups: (() => void | Promise<void>)[] = []
 afterEach(async () => {
-  for (const close of closing.splice(0).reverse()) await close()
+  for (const close of cleanups.splice(0).reverse()) await close()
 })
 
 /** Starts a listener whose ListGroups handler records the session of each request. */
@@ -63,7 +63,7 @@ async function startListener(): Promise<{ readonly sessions: Session[]; readonly
       },
     }),
   })
-  closing.push(() => listener.close())
+  cleanups.push(() => listener.close())
   return { sessions, port: await listener.open() }
 }
 
@@ -74,7 +74,7 @@ async function connect(port: number): Promise<ClientConnection> {
     clientId: 'test',
     connectTimeoutMs: 1_000,
   })
-  closing.push(() => connection.close())
+  cleanups.push(() => connection.close())
   return connection
 }
 

@@ -176,8 +176,8 @@ export class RequestLoop<Services> implements FrameProcessor {
       const chunks = response === null ? null : this.#encode(handler.api, call.header, response)
       const throttled = measurement === null ? null : this.#throttle(measurement, chunks, call)
       if (throttled === null || response === null) return { chunks, onSent: call.onSent }
-      const limited = { ...(response as object), ...throttled } // every response is an object
-      return { chunks: this.#encode(handler.api, call.header, limited), onSent: call.onSent }
+      const throttledResponse = { ...(response as object), ...throttled } // every response is an object
+      return { chunks: this.#encode(handler.api, call.header, throttledResponse), onSent: call.onSent }
     }
     const respond = (response: unknown): Response => {
       if (isLogin && authentication.identity !== null) this.authentications.successful += 1

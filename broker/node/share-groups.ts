@@ -109,8 +109,8 @@ function cachedConfigs(
   const cached = new Map<string, { readonly config: ShareGroupConfig; readonly readAtMs: number }>()
   return (groupId) => {
     const nowMs = clock.monotonicMs()
-    const known = cached.get(groupId)
-    if (known !== undefined && nowMs - known.readAtMs < CONFIG_CACHE_MS) return known.config
+    const cacheEntry = cached.get(groupId)
+    if (cacheEntry !== undefined && nowMs - cacheEntry.readAtMs < CONFIG_CACHE_MS) return cacheEntry.config
     if (cached.size >= MAX_CACHED_CONFIGS) cached.clear()
     const config = read(groupId)
     cached.set(groupId, { config, readAtMs: nowMs })

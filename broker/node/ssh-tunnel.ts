@@ -27,7 +27,7 @@ const ADVICE: readonly (readonly [RegExp, string])[] = [
 ]
 
 /** Rejects with the error that `ssh` reports. Closing the returned stream kills the process. */
-export function throughSsh(
+export function openSshTunnel(
   { host, port, login, environment }: ProxyServer,
   target: { readonly host: string; readonly port: number; readonly timeoutMs: number },
 ): Promise<Duplex> {

@@ -12,15 +12,15 @@ const OVERDUE_MS = 25
 
 /** Runs the task of a timer. If the timer is late by `OVERDUE_MS` or more, received network data is processed first. */
 class DueTask {
-  #postponed: NodeJS.Immediate | null = null
+  #postponedRun: NodeJS.Immediate | null = null
 
   run(task: () => void, dueMs: number): void {
     if (performance.now() < dueMs + OVERDUE_MS) task()
-    else this.#postponed = setImmediate(task)
+    else this.#postponedRun = setImmediate(task)
   }
 
   cancel(): void {
-    if (this.#postponed !== null) clearImmediate(this.#postponed)
+    if (this.#postponedRun !== null) clearImmediate(this.#postponedRun)
   }
 }
 

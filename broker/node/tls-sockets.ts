@@ -94,14 +94,14 @@ export function tlsFailureOf({
 }: NodeJS.ErrnoException & { readonly cert?: tls.PeerCertificate }): string | null {
   if (code === 'ERR_TLS_CERT_ALTNAME_INVALID') {
     const names = cert?.subjectaltname ?? message.replace(/^.*altnames?: /i, '')
-    return `has a certificate for another host name (${names}): connect with this name, or turn off the check of the host name`
+    return `has a certificate for another host name (${names}): connect with this name, or turn off host name verification`
   }
   const isClosedEarly = code === 'ECONNRESET' && message.includes('before secure TLS connection')
-  return CLIENT_PHRASES.find(([pattern]) => pattern.test(isClosedEarly ? 'CLOSED' : code))?.[1] ?? null
+  return CLIENT_ERROR_HINTS.find(([pattern]) => pattern.test(isClosedEarly ? 'CLOSED' : code))?.[1] ?? null
 }
 
 /** Error descriptions by OpenSSL or Node error code. Each completes a sentence that starts with the broker address. */
-const CLIENT_PHRASES: readonly (readonly [RegExp, string])[] = [
+const CLIENT_ERROR_HINTS: readonly (readonly [RegExp, string])[] = [
   [
     /SELF_SIGNED|UNABLE_TO_GET_ISSUER|UNABLE_TO_VERIFY/,
     'has a certificate that this client does not trust: add the certificate of its authority (ssl.truststore.location)',
@@ -140,7 +140,7 @@ export function peerNameOf(socket: tls.TLSSocket): string | null {
 }
 
 function toTlsError(error: NodeJS.ErrnoException, client: string): NetworkError {
-  const phrase = PHRASES.find(([pattern]) => pattern.test(error.code ?? ''))?.[1]
+  const phrase = SERVER_ERROR_HINTS.find(([pattern]) => pattern.test(error.code ?? ''))?.[1]
   return new NetworkError(
     'TLS',
     `${client} ${phrase ?? `failed the TLS handshake (${error.code ?? error.message})`}`,
@@ -151,7 +151,7 @@ function toTlsError(error: NodeJS.ErrnoException, client: string): NetworkError 
 }
 
 /** The problem and the suggested fix for each OpenSSL or Node error code. */
-const PHRASES: readonly (readonly [RegExp, string])[] = [
+const SERVER_ERROR_HINTS: readonly (readonly [RegExp, string])[] = [
   [
     /WRONG_VERSION_NUMBER|HTTP_REQUEST|PACKET_LENGTH_TOO_LONG|UNSUPPORTED_PROTOCOL/,
     'does not use TLS on a TLS port: set security.protocol of the client to SSL or SASL_SSL',

@@ -143,8 +143,8 @@ export class ClientQuotas {
 
   #meterOf(key: string): Meter {
     const nowMs = this.#clock.monotonicMs()
-    const known = this.#meters.get(key)
-    const meter = known ?? { window: new RateWindow(this.#clock), lastUsedMs: nowMs, throttleMs: 0 }
+    const existingMeter = this.#meters.get(key)
+    const meter = existingMeter ?? { window: new RateWindow(this.#clock), lastUsedMs: nowMs, throttleMs: 0 }
     meter.lastUsedMs = nowMs
     this.#meters.delete(key)
     this.#meters.set(key, meter) // the map is sorted by last use
@@ -159,13 +159,13 @@ export class ClientQuotas {
 
   /** Uses the precedence of Kafka's DefaultQuotaCallback: the first matching quota wins. */
   #limitOf(name: ClientQuotaName, { user, clientId }: QuotaClient): Limit | null {
-    const both = `${user}\0${clientId}`
+    const userAndClientKey = `${user}\0${clientId}`
     const candidates = [
-      [user, clientId, both],
-      [user, DEFAULT, both],
+      [user, clientId, userAndClientKey],
+      [user, DEFAULT, userAndClientKey],
       [user, null, user],
-      [DEFAULT, clientId, both],
-      [DEFAULT, DEFAULT, both],
+      [DEFAULT, clientId, userAndClientKey],
+      [DEFAULT, DEFAULT, userAndClientKey],
       [DEFAULT, null, user],
       [null, clientId, `\0${clientId}`],
       [null, DEFAULT, `\0${clientId}`],

@@ -36,7 +36,7 @@ class Voter {
     this.nodeId = nodeId
     this.#voters = voters
     this.#random = random
-    this.raft = this.#make(0)
+    this.raft = this.#createRaft(0)
   }
 
   get end() {
@@ -89,10 +89,10 @@ class Voter {
   restart(nowMs: number): void {
     this.isUp = true
     this.committedOffset = this.snapshots.at(-1)?.endOffset ?? 0
-    this.raft = this.#make(nowMs)
+    this.raft = this.#createRaft(nowMs)
   }
 
-  #make(nowMs: number): Raft {
+  #createRaft(nowMs: number): Raft {
     return new Raft({
       nodeId: this.nodeId,
       voters: this.#voters,
@@ -152,7 +152,7 @@ class Quorum {
   }
 
   /** Decides whether a message is delivered. */
-  #reaches(sender: Voter, receiver: Voter): boolean {
+  #canDeliver(sender: Voter, receiver: Voter): boolean {
     if (!sender.isUp || !receiver.isUp || this.#disconnectedPairs.has(`${sender.nodeId}-${receiver.nodeId}`))
       return false
     return this.#random.below(100) >= this.lossPercent
@@ -167,13 +167,13 @@ class Quorum {
           break
         case 'requestVote': {
           const receiver = this.voter(effect.voterId)
-          if (!this.#reaches(voter, receiver)) break
+          if (!this.#canDeliver(voter, receiver)) break
           const { response, effects: receiverEffects } = receiver.raft.onVoteRequest(
             effect.request,
             this.nowMs,
           )
           this.execute(receiver, receiverEffects)
-          if (!this.#reaches(receiver, voter)) break
+          if (!this.#canDeliver(receiver, voter)) break
           this.execute(
             voter,
             voter.raft.onVoteResponse(receiver.nodeId, effect.request, response, this.nowMs),
@@ -182,7 +182,7 @@ class Quorum {
         }
         case 'notifyLeader': {
           const receiver = this.voter(effect.voterId)
-          if (!this.#reaches(voter, receiver)) break
+          if (!this.#canDeliver(voter, receiver)) break
           const leader = { epoch: effect.epoch, leaderId: voter.nodeId }
           this.execute(receiver, receiver.raft.onBeginQuorumEpoch(leader, this.nowMs).effects)
           break
@@ -223,7 +223,7 @@ class Quorum {
     const { leaderId, epoch } = voter.raft
     if (!voter.isUp || leaderId === null || leaderId === voter.nodeId) return
     const leader = this.voter(leaderId)
-    if (!this.#reaches(voter, leader)) return
+    if (!this.#canDeliver(voter, leader)) return
     if (leader.raft.role !== 'leader' || leader.raft.epoch !== epoch) {
       this.execute(
         voter,
@@ -244,7 +244,7 @@ class Quorum {
     }
     if (check.type === 'snapshot') {
       leader.raft.onSnapshotFetch(voter.nodeId, this.nowMs)
-      if (!this.#reaches(leader, voter)) return
+      if (!this.#canDeliver(leader, voter)) return
       expect(check.endOffset).toBeGreaterThan(voter.committedOffset)
       voter.loadSnapshot(leader, check)
       this.loadedCount += 1
@@ -253,7 +253,7 @@ class Quorum {
     }
     this.execute(leader, leader.raft.onFetch(voter.nodeId, voter.log.length, this.nowMs))
     voter.log.push(...leader.log.slice(voter.log.length))
-    if (!this.#reaches(leader, voter)) return
+    if (!this.#canDeliver(leader, voter)) return
     const { highWatermark } = leader.raft
     this.execute(voter, voter.raft.onFetchResponse({ epoch, highWatermark }, this.nowMs))
   }

@@ -67,9 +67,9 @@ export async function openRegistry({
       },
     }),
   )
-  const open = (tried: number) =>
+  const listenOn = (candidatePort: number) =>
     openHttpServer({
-      port: tried,
+      port: candidatePort,
       routes,
       certificates: security?.certificates,
       origins: 'none',
@@ -78,7 +78,7 @@ export async function openRegistry({
       maxBodyBytes: MAX_BODY_BYTES,
       maxConnections: MAX_CONNECTIONS,
     })
-  const server = port === null ? await openFirstFree(open) : await open(port)
+  const server = port === null ? await openFirstFree(listenOn) : await listenOn(port)
   return {
     port: server.port,
     stop: async () => {
@@ -88,13 +88,13 @@ export async function openRegistry({
   }
 }
 
-async function openFirstFree(open: (port: number) => Promise<HttpServer>): Promise<HttpServer> {
+async function openFirstFree(listenOn: (port: number) => Promise<HttpServer>): Promise<HttpServer> {
   for (let port = DEFAULT_PORT; port < LAST_PORT; port += 1) {
-    const server = await open(port).catch((error: NodeJS.ErrnoException) => {
+    const server = await listenOn(port).catch((error: NodeJS.ErrnoException) => {
       if (error.code !== 'EADDRINUSE') throw error
       return null
     })
     if (server !== null) return server
   }
-  return open(LAST_PORT)
+  return listenOn(LAST_PORT)
 }

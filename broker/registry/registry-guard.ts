@@ -18,7 +18,7 @@ const CACHE_MS = SECOND_MS
 const MAX_CACHED_LOGINS = 1_000
 
 /** These POST requests change nothing: the look-up of a schema, and compatibility checks. */
-const READING_POST = /\/subjects\/\{subject\}$|\/compatibility\//
+const READ_ONLY_POST = /\/subjects\/\{subject\}$|\/compatibility\//
 
 /** The authentication and authorization settings of the cluster. The functions return null for invalid credentials. */
 export interface RegistrySecurity extends Pick<HttpServerOptions, 'certificates'> {
@@ -57,7 +57,7 @@ export class RegistryGuard {
     if (settings === null || settings.superUsers.has(principal)) return
     this.#authorizer ??= this.#readAcls().then((acls) => new Authorizer(settings, acls))
     const authorizer = await this.#authorizer
-    const isRead = method === 'GET' || (method === 'POST' && READING_POST.test(path))
+    const isRead = method === 'GET' || (method === 'POST' && READ_ONLY_POST.test(path))
     const topic = { type: 'TOPIC', name: SCHEMAS_TOPIC } as const
     if (authorizer.decide({ principal, host }, isRead ? 'READ' : 'WRITE', topic).isAllowed) return
     throw new RegistryError(

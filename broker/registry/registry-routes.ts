@@ -292,8 +292,10 @@ function subjectsWithPrefix(
 ): readonly string[] {
   const prefix = normalizeSubject(request.query.get('subjectPrefix') ?? '')
   const aliases = isSet(request, 'aliases') ? [...state.aliases()] : []
-  const named = new Set(aliases.filter(([alias]) => alias.startsWith(prefix)).map(([, subject]) => subject))
-  return state.subjects(options).filter((subject) => subject.startsWith(prefix) || named.has(subject))
+  const aliasTargets = new Set(
+    aliases.filter(([alias]) => alias.startsWith(prefix)).map(([, subject]) => subject),
+  )
+  return state.subjects(options).filter((subject) => subject.startsWith(prefix) || aliasTargets.has(subject))
 }
 
 function compatibilityRoutes(registry: Registry): readonly HttpRoute[] {

@@ -63,8 +63,8 @@ export class RegistryState {
   }
 
   contexts(): readonly string[] {
-    const used = this.subjects({ withDeleted: true }).map((subject) => parseSubject(subject).context)
-    return [...new Set([DEFAULT_CONTEXT, ...this.#contexts, ...used])].sort()
+    const usedContexts = this.subjects({ withDeleted: true }).map((subject) => parseSubject(subject).context)
+    return [...new Set([DEFAULT_CONTEXT, ...this.#contexts, ...usedContexts])].sort()
   }
 
   hasContext(context: string): boolean {

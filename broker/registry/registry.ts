@@ -62,7 +62,7 @@ export class Registry {
       const parsed = this.#parser.parse({ ...input, subject })
       const isNormalized = normalize || config.normalize === true
       const versions = state.versions(subject, { withDeleted: false })
-      const existing = this.#findSame(versions, { input, parsed, isNormalized })
+      const existing = this.#findIdenticalSchema(versions, { input, parsed, isNormalized })
       if (existing !== undefined && (input.id === null || input.id === existing.id))
         return { result: existing, changes: [] }
       checkWritable(subject, mode)
@@ -76,10 +76,10 @@ export class Registry {
       if (mode !== 'IMPORT') {
         if (version !== nextVersion)
           throw new RegistryError(42201, `The next version of ${subject} is ${nextVersion}, not ${version}.`)
-        const compared = sameGroup(versions, input, config.compatibilityGroup ?? null)
+        const versionsToCompare = versionsInSameGroup(versions, input, config.compatibilityGroup ?? null)
         const problems = checkCompatibility(this.#comparison(config), sourceOf(input, subject), {
           level: config.compatibilityLevel,
-          versions: compared,
+          versions: versionsToCompare,
         })
         if (problems.length > 0) throw incompatible(subject, problems, config.compatibilityLevel)
       }
@@ -115,7 +115,7 @@ export class Registry {
     const config = this.state.effectiveConfig(subject)
     const input = withConfiguredExtras(source, config)
     const isNormalized = normalize || config.normalize === true
-    const found = this.#findSame(versions, {
+    const found = this.#findIdenticalSchema(versions, {
       input,
       parsed: this.#parser.parse({ ...input, subject }),
       isNormalized,
@@ -274,12 +274,12 @@ export class Registry {
         throw new RegistryError(40405, problem)
       }
       checkWritable(subject, state.effectiveMode(subject))
-      const affected = isPermanent ? all : active
-      this.#checkUnused(subject, affected)
+      const versionsToDelete = isPermanent ? all : active
+      this.#checkUnused(subject, versionsToDelete)
       const changes: readonly RegistryChange[] = isPermanent
         ? all.map(({ version }) => ({ type: 'schema', subject, version, value: null }))
         : [{ type: 'deleteSubject', subject, version: last.version }]
-      return { result: affected.map(({ version }) => version), changes }
+      return { result: versionsToDelete.map(({ version }) => version), changes }
     })
   }
 
@@ -299,11 +299,11 @@ export class Registry {
   }
 
   /** The latest version with the same text and references, or null. */
-  #findSame(
+  #findIdenticalSchema(
     versions: readonly StoredSchema[],
-    wanted: { readonly input: SchemaInput; readonly parsed: ParsedSchema; readonly isNormalized: boolean },
+    query: { readonly input: SchemaInput; readonly parsed: ParsedSchema; readonly isNormalized: boolean },
   ): StoredSchema | undefined {
-    const { input, parsed, isNormalized } = wanted
+    const { input, parsed, isNormalized } = query
     return versions.findLast((stored) => {
       if (stored.schemaType !== input.schemaType || !hasSameExtras(stored, input)) return false
       const other = this.#identityOf(stored)
@@ -315,8 +315,8 @@ export class Registry {
 
   /** Returns null if the schema cannot be parsed. Another registry may have written it. */
   #identityOf(stored: StoredSchema): SchemaIdentity | null {
-    const known = this.#identities.get(stored)
-    if (known !== undefined) return known
+    const cachedIdentity = this.#identities.get(stored)
+    if (cachedIdentity !== undefined) return cachedIdentity
     let result: SchemaIdentity | null
     try {
       const { identity, normalizedIdentity } = this.#parser.parse(stored)
@@ -337,8 +337,8 @@ export class Registry {
     if (input.id !== null) return input.id
     const { context } = parseSubject(subject)
     const all = [...this.state.inContext(context)]
-    const same = this.#findSame(all, { input, parsed, isNormalized: false })
-    return same?.id ?? this.state.nextId(context)
+    const identicalSchema = this.#findIdenticalSchema(all, { input, parsed, isNormalized: false })
+    return identicalSchema?.id ?? this.state.nextId(context)
   }
 }
 
@@ -353,7 +353,7 @@ function sourceOf(input: SchemaInput, subject: string) {
 }
 
 function schemaTypeOf({ schemaType }: SchemaInput): StoredSchema['schemaType'] {
-  const type = SCHEMA_TYPES.find((known) => known === schemaType)
+  const type = SCHEMA_TYPES.find((candidate) => candidate === schemaType)
   if (type === undefined) throw new RegistryError(42201, `The schema type ${schemaType} is not supported.`)
   return type
 }
@@ -377,7 +377,7 @@ function checkWritable(subject: string, mode: string): void {
  * Returns the versions with the same value of the metadata property `group`. Returns all versions if `group`
  * is null.
  */
-function sameGroup(
+function versionsInSameGroup(
   versions: readonly StoredSchema[],
   input: SchemaInput,
   group: string | null,

@@ -79,8 +79,9 @@ function checkRules(ruleSet: Section | null): void {
   const parsed = Rules.safeParse(sections)
   if (!parsed.success) throw new RegistryError(42210, `Invalid rule set: ${z.prettifyError(parsed.error)}`)
   const names = Object.values(parsed.data).flatMap((rules) => rules?.map(({ name }) => name) ?? [])
-  const twice = names.find((name, index) => names.indexOf(name) !== index)
-  if (twice !== undefined) throw new RegistryError(42210, `Invalid rule set: The rule ${twice} exists twice.`)
+  const duplicateName = names.find((name, index) => names.indexOf(name) !== index)
+  if (duplicateName !== undefined)
+    throw new RegistryError(42210, `Invalid rule set: The rule ${duplicateName} exists twice.`)
 }
 
 function nameOf(rule: unknown): unknown {
@@ -92,9 +93,12 @@ function isSection(value: unknown): value is Section {
 }
 
 /** True if the schema has all these metadata properties. */
-export function hasProperties(metadata: Section | null, wanted: ReadonlyMap<string, string>): boolean {
+export function hasProperties(
+  metadata: Section | null,
+  requiredProperties: ReadonlyMap<string, string>,
+): boolean {
   const properties = metadata?.['properties']
-  return [...wanted].every(([name, value]) => isSection(properties) && properties[name] === value)
+  return [...requiredProperties].every(([name, value]) => isSection(properties) && properties[name] === value)
 }
 
 /** True if the schema has a rule of this type, for example `CEL`. */

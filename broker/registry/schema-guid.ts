@@ -7,8 +7,8 @@ const guids = new WeakMap<StoredSchema, string>()
 
 /** Returns the MD5 hash of the text, references, metadata and rules as a UUID, like Confluent's registry. */
 export function guidOf(stored: StoredSchema): string {
-  const known = guids.get(stored)
-  if (known !== undefined) return known
+  const cachedGuid = guids.get(stored)
+  if (cachedGuid !== undefined) return cachedGuid
   const hash = createHash('md5').update(stored.schema)
   for (const { name, subject, version } of stored.references) {
     const versionBytes = Buffer.alloc(4)

@@ -48,9 +48,9 @@ export class SchemaLog {
   #position = 0
   #waiting: { readonly offset: number; readonly resolve: () => void }[] = []
   /** The last write. Writes run one after another. */
-  #tail: Promise<unknown> = Promise.resolve()
+  #lastWrite: Promise<unknown> = Promise.resolve()
   /** Null until the topic exists. */
-  #reading: Promise<void> | null = null
+  #readLoop: Promise<void> | null = null
 
   constructor(options: SchemaLogOptions) {
     this.#options = options
@@ -60,20 +60,20 @@ export class SchemaLog {
 
   /** Reads the topic to its end, if it exists. The first write creates it. Rejects with KafkaError. */
   async load(): Promise<void> {
-    if (this.#reading !== null) return
+    if (this.#readLoop !== null) return
     const { topics } = await this.#client.metadata({ topics: [SCHEMAS_TOPIC], fresh: true })
     const error = topics.get(SCHEMAS_TOPIC)?.error ?? null
     if (error?.errorName === 'UNKNOWN_TOPIC_OR_PARTITION') return
     if (error !== null) throw error
-    this.#reading ??= this.#read()
+    this.#readLoop ??= this.#read()
     await this.refresh()
   }
 
   async stop(): Promise<void> {
     this.#abort.abort()
-    await this.#tail.catch(() => {})
+    await this.#lastWrite.catch(() => {})
     await this.#producer?.close().catch(() => {}) // the cluster may already be down
-    await this.#reading
+    await this.#readLoop
     await this.#client.close()
   }
 
@@ -108,8 +108,8 @@ export class SchemaLog {
       readonly changes: readonly RegistryChange[]
     },
   ): Promise<Result> {
-    const task = this.#tail.catch(() => {}).then(() => this.#write(decide))
-    this.#tail = task
+    const task = this.#lastWrite.catch(() => {}).then(() => this.#write(decide))
+    this.#lastWrite = task
     return task
   }
 
@@ -137,7 +137,7 @@ export class SchemaLog {
   /** Opens the producer if necessary. This fences the other registries and ends their open transactions. */
   async #openProducer(): Promise<TransactionalProducer> {
     if (this.#producer !== null) return this.#producer
-    if (this.#reading === null) {
+    if (this.#readLoop === null) {
       await this.#createTopic()
       await this.load()
     }
@@ -196,9 +196,9 @@ export class SchemaLog {
 
   #advance(position: number): void {
     this.#position = position
-    const ready = this.#waiting.filter(({ offset }) => offset <= position)
+    const readyWaiters = this.#waiting.filter(({ offset }) => offset <= position)
     this.#waiting = this.#waiting.filter(({ offset }) => offset > position)
-    for (const { resolve } of ready) resolve()
+    for (const { resolve } of readyWaiters) resolve()
   }
 
   /** Rejects with KafkaError REQUEST_TIMED_OUT when the cluster does not respond. */

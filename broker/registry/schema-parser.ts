@@ -37,8 +37,8 @@ export class SchemaParser {
     const format = formatOf(schemaType)
     const resolved = this.#resolve(qualifyReferences(references, subject))
     const key = JSON.stringify([schemaType, schema, resolved])
-    const known = this.#parsed.get(key)
-    if (known !== undefined) return this.#keep(key, known)
+    const cachedSchema = this.#parsed.get(key)
+    if (cachedSchema !== undefined) return this.#keep(key, cachedSchema)
     try {
       return this.#keep(key, format.parse(schema, resolved))
     } catch (error) {

@@ -67,11 +67,11 @@ export function configRoutes(registry: Registry): readonly HttpRoute[] {
 
 export function modeRoutes(registry: Registry): readonly HttpRoute[] {
   /** `recursive=true` removes the mode overrides of all subjects in the registry or context. */
-  const ownModes = (request: HttpRequest, subject: string | null): readonly RegistryChange[] =>
+  const overrideRemovals = (request: HttpRequest, subject: string | null): readonly RegistryChange[] =>
     isSet(request, 'recursive')
       ? registry.state
           .subjectsWithMode()
-          .filter((one) => one !== subject && isIn(one, subject))
+          .filter((one) => one !== subject && isInScope(one, subject))
           .map((one) => ({ type: 'mode', subject: one, value: null }))
       : []
   const read = (subject: string | null, isInherited: boolean) => {
@@ -85,18 +85,18 @@ export function modeRoutes(registry: Registry): readonly HttpRoute[] {
     const mode = MODES.find((known) => known === body.data?.mode.toUpperCase())
     if (mode === undefined)
       throw new RegistryError(42204, `Invalid mode. Valid values are ${MODES.join(', ')}`)
-    const hasSchemas = registry.state.subjects({ withDeleted: false }).some((one) => isIn(one, subject))
+    const hasSchemas = registry.state.subjects({ withDeleted: false }).some((one) => isInScope(one, subject))
     if (mode === 'IMPORT' && hasSchemas && !isSet(request, 'force')) {
       const problem = 'Cannot import since found existing subjects. Use force=true to change the mode anyway.'
       throw new RegistryError(42205, problem)
     }
-    await registry.change([{ type: 'mode', subject, value: mode }, ...ownModes(request, subject)])
+    await registry.change([{ type: 'mode', subject, value: mode }, ...overrideRemovals(request, subject)])
     return reply({ mode })
   }
   const remove = async (request: HttpRequest, subject: string | null) => {
     const mode = registry.state.mode(subject)
     if (mode === null && subject !== null) return read(subject, false)
-    await registry.change([{ type: 'mode', subject, value: null }, ...ownModes(request, subject)])
+    await registry.change([{ type: 'mode', subject, value: null }, ...overrideRemovals(request, subject)])
     return reply({ mode: mode ?? 'READWRITE' })
   }
   return [
@@ -120,7 +120,7 @@ export function modeRoutes(registry: Registry): readonly HttpRoute[] {
 /**
  * True if the subject is in the scope of `owner`. The owner is a subject, a context, or null for the whole registry.
  */
-function isIn(subject: string, owner: string | null): boolean {
+function isInScope(subject: string, owner: string | null): boolean {
   if (owner === null || owner === subject) return true
   const { context, name } = parseSubject(owner)
   return name === '' && parseSubject(subject).context === context

@@ -76,7 +76,7 @@ export interface ReplicaFetcherOptions {
   readonly quota: ReplicationQuota
   readonly logger: Logger
   /** Called when consumers of a partition may be able to read more records. */
-  readonly onVisible: (partition: Partition) => void
+  readonly onRecordsAvailable: (partition: Partition) => void
   /** Called after an unexpected error, which is a bug. */
   readonly onFatal: (error: unknown) => void
 }
@@ -93,7 +93,7 @@ interface FollowedPartition {
 export class ReplicaFetcher {
   readonly fetches: Meter
   readonly #options: ReplicaFetcherOptions
-  readonly #followed = new Map<string, FollowedPartition>()
+  readonly #followedPartitions = new Map<string, FollowedPartition>()
   readonly #session = new FollowerFetchSession()
   readonly #buffers = new BufferPool(RESPONSE_POOL_BYTES)
   readonly #stopped = new AbortController()
@@ -111,12 +111,12 @@ export class ReplicaFetcher {
   }
 
   get isIdle(): boolean {
-    return this.#followed.size === 0
+    return this.#followedPartitions.size === 0
   }
 
   /** Adds a partition, or applies a new leader epoch. */
   follow(partition: Partition): void {
-    this.#followed.set(keyOf(partition), {
+    this.#followedPartitions.set(keyOf(partition), {
       partition,
       notBeforeMs: Number.NEGATIVE_INFINITY,
       hasCaughtUp: false,
@@ -124,11 +124,11 @@ export class ReplicaFetcher {
     this.#isStale = true
     // Fetch the first partition immediately. Opening the other logs can be slow, so those partitions join later
     // fetches.
-    if (this.#followed.size === 1) this.#wake()
+    if (this.#followedPartitions.size === 1) this.#wake()
   }
 
   remove(partition: Partition): void {
-    this.#followed.delete(keyOf(partition))
+    this.#followedPartitions.delete(keyOf(partition))
   }
 
   /** Cancels the current long poll if `follow` was called after the last `refresh`. The next fetch starts immediately. */
@@ -141,7 +141,7 @@ export class ReplicaFetcher {
 
   stop(): void {
     this.#stopped.abort()
-    this.#followed.clear()
+    this.#followedPartitions.clear()
     this.#disconnect()
     this.#wake()
   }
@@ -182,7 +182,7 @@ export class ReplicaFetcher {
     const nowMs = this.#options.runtime.clock.monotonicMs()
     const { isExceeded } = this.#options.quota
     const result: FollowedPartition[] = []
-    for (const followed of this.#followed.values()) {
+    for (const followed of this.#followedPartitions.values()) {
       if (followed.notBeforeMs > nowMs) continue
       if (isExceeded && followed.partition.isThrottledAsFollower && !followed.hasCaughtUp) {
         this.#pause(followed, THROTTLED_BACKOFF_MS)
@@ -194,7 +194,8 @@ export class ReplicaFetcher {
   /** The time until the next partition can be fetched, or null if there is no partition. */
   #msUntilReady(): number | null {
     let earliestMs = Number.POSITIVE_INFINITY
-    for (const { notBeforeMs } of this.#followed.values()) earliestMs = Math.min(earliestMs, notBeforeMs)
+    for (const { notBeforeMs } of this.#followedPartitions.values())
+      earliestMs = Math.min(earliestMs, notBeforeMs)
     if (earliestMs === Number.POSITIVE_INFINITY) return null
     return Math.max(0, earliestMs - this.#options.runtime.clock.monotonicMs())
   }
@@ -215,7 +216,7 @@ export class ReplicaFetcher {
     const { brokerId, brokerEpoch } = this.#options
     const settings = this.#options.settings()
     const connection = await this.#connect()
-    const followedPartitions = await this.#syncReadyPartitions()
+    const followedPartitions = await this.#flushFetchablePartitions()
     if (followedPartitions.length === 0) return
     const requestedPartitions = new Map(
       followedPartitions.map((followed) => [
@@ -255,7 +256,7 @@ export class ReplicaFetcher {
   #shortestPauseMs(): number {
     const nowMs = this.#options.runtime.clock.monotonicMs()
     let ms = Number.POSITIVE_INFINITY
-    for (const { notBeforeMs } of this.#followed.values()) {
+    for (const { notBeforeMs } of this.#followedPartitions.values()) {
       if (notBeforeMs > nowMs) ms = Math.min(ms, Math.ceil(notBeforeMs - nowMs))
     }
     return ms
@@ -287,14 +288,14 @@ export class ReplicaFetcher {
           if (data.errorCode === 0) this.#append(requestedPartition.followed, data)
           else errors.push({ ...requestedPartition, errorCode: data.errorCode })
         } catch (error) {
-          this.#pauseAfter(error, requestedPartition.followed)
+          this.#backOffAfterError(error, requestedPartition.followed)
         }
       }
     }
     for (const { followed, epoch, errorCode } of errors) {
       if (!this.#isCurrent(followed, epoch)) continue
       await this.#handleError(followed, errorNameOf(errorCode)).catch((error: unknown) =>
-        this.#pauseAfter(error, followed),
+        this.#backOffAfterError(error, followed),
       )
     }
   }
@@ -303,7 +304,7 @@ export class ReplicaFetcher {
    * The fetch offset tells the leader which records the follower has. If a flush is due, flush the log before the next
    * fetch.
    */
-  async #syncReadyPartitions(): Promise<FollowedPartition[]> {
+  async #flushFetchablePartitions(): Promise<FollowedPartition[]> {
     const followedPartitions = this.#partitionsToFetch()
     const unsyncedPartitions = followedPartitions.filter(({ partition }) => partition.log.isSyncDue)
     if (unsyncedPartitions.length === 0) return followedPartitions
@@ -312,7 +313,7 @@ export class ReplicaFetcher {
         try {
           while (followed.partition.log.isSyncDue) await followed.partition.log.flush()
         } catch (error) {
-          this.#pauseAfter(error, followed)
+          this.#backOffAfterError(error, followed)
         }
       }),
     ) // bounded by the leader's partition count
@@ -320,7 +321,7 @@ export class ReplicaFetcher {
   }
 
   /** Pauses a partition after an error. Any error other than KafkaError is a bug and is rethrown. */
-  #pauseAfter(error: unknown, followed: FollowedPartition): void {
+  #backOffAfterError(error: unknown, followed: FollowedPartition): void {
     if (!(error instanceof KafkaError)) throw error
     this.#pause(followed, this.#options.settings().replicaFetchBackoffMs)
     this.#options.logger.warn('replicating a partition failed', {
@@ -333,7 +334,7 @@ export class ReplicaFetcher {
 
   #isCurrent(followed: FollowedPartition, epoch: number): boolean {
     const { partition } = followed
-    const currentPartition = this.#followed.get(keyOf(partition))
+    const currentPartition = this.#followedPartitions.get(keyOf(partition))
     return currentPartition?.partition === partition && !partition.isLeader && partition.leaderEpoch === epoch
   }
 
@@ -348,7 +349,7 @@ export class ReplicaFetcher {
     if (partition.isThrottledAsFollower) this.#options.quota.record(records.length)
     const previousEnd = partition.log.logEndOffset
     if (partition.appendFromLeader(records, data) || partition.log.logEndOffset !== previousEnd) {
-      this.#options.onVisible(partition)
+      this.#options.onRecordsAvailable(partition)
     }
     followed.hasCaughtUp = partition.log.logEndOffset >= data.highWatermark
   }

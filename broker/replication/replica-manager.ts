@@ -159,7 +159,7 @@ export class ReplicaManager {
       image,
       settings,
       logger,
-      onVisible: (partition) => this.#purgatory.wake(partition.watchers),
+      onRecordsAvailable: (partition) => this.#purgatory.wake(partition.watchers),
       onFatal,
     })
     this.#assignments = new DirectoryAssignments({

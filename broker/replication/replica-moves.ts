@@ -77,21 +77,21 @@ export class ReplicaMoves {
     const target = this.#logs.at(path)
     if (this.#moves.get(partition)?.path === path) return
     this.cancel(partition)
-    const holder = this.#logs.directoryOf(partition.log)
-    if (holder === null) throw new KafkaError('KAFKA_STORAGE_ERROR')
-    if (holder.path === path) return
+    const currentDirectory = this.#logs.directoryOf(partition.log)
+    if (currentDirectory === null) throw new KafkaError('KAFKA_STORAGE_ERROR')
+    if (currentDirectory.path === path) return
     this.#add(partition, target)
   }
 
   /** Continues a move after a restart. */
   resume(partition: Partition): void {
     const { topic, log } = partition
-    const holder = this.#logs.directoryOf(log)
+    const currentDirectory = this.#logs.directoryOf(log)
     const name = `${topic}-${partition.partition}`
     for (const directory of this.#logs.online) {
       try {
         if (!directory.manager.futures.storedPartitions().has(name)) continue
-        if (directory.path === holder?.path || this.#moves.has(partition)) {
+        if (directory.path === currentDirectory?.path || this.#moves.has(partition)) {
           directory.manager.futures.remove(topic, partition.partition)
         } else {
           this.#add(partition, directory)

@@ -132,7 +132,7 @@ describe('replication', () => {
     await fixture.until(async () => (await valuesAt(fixture, 2)).length === 1)
     fixture.cut(1)
     await fixture.until(async () => (await fixture.partition('orders', 0, 2)).leaderId === 2)
-    const ask = async () => {
+    const requestOffset = async () => {
       const { topics } = await fixture.call(
         listOffsets,
         {
@@ -144,8 +144,8 @@ describe('replication', () => {
       )
       return topics[0]?.partitions[0]
     }
-    await fixture.until(async () => (await ask())?.errorCode === 0)
-    expect((await ask())?.offset).toBe(1)
+    await fixture.until(async () => (await requestOffset())?.errorCode === 0)
+    expect((await requestOffset())?.offset).toBe(1)
   })
 
   it('returns the end offset of a leader epoch', async () => {
@@ -156,7 +156,7 @@ describe('replication', () => {
     fixture.cut(1)
     await fixture.until(async () => (await fixture.partition('orders', 0, 2)).leaderId === 2)
     const { leaderEpoch } = await fixture.partition('orders', 0, 2)
-    const ask = async (broker: number, currentLeaderEpoch: number) => {
+    const requestOffset = async (broker: number, currentLeaderEpoch: number) => {
       const { topics } = await fixture.call(
         offsetForLeaderEpoch,
         {
@@ -167,9 +167,11 @@ describe('replication', () => {
       )
       return topics[0]?.partitions[0]
     }
-    expect(await ask(2, leaderEpoch)).toMatchObject({ errorCode: 0, leaderEpoch: 0, endOffset: 1 })
-    expect(errorNameOf((await ask(2, 0))?.errorCode ?? -1)).toBe('FENCED_LEADER_EPOCH')
-    expect(errorNameOf((await ask(2, leaderEpoch + 1))?.errorCode ?? -1)).toBe('UNKNOWN_LEADER_EPOCH')
+    expect(await requestOffset(2, leaderEpoch)).toMatchObject({ errorCode: 0, leaderEpoch: 0, endOffset: 1 })
+    expect(errorNameOf((await requestOffset(2, 0))?.errorCode ?? -1)).toBe('FENCED_LEADER_EPOCH')
+    expect(errorNameOf((await requestOffset(2, leaderEpoch + 1))?.errorCode ?? -1)).toBe(
+      'UNKNOWN_LEADER_EPOCH',
+    )
   })
 
   it('elects the preferred replica on request', async () => {

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { type Acl, type AclFilter, isKnownFilter, matchesFilter, problemOfAcl } from './acl.ts'
+import { type Acl, type AclFilter, findAclProblem, isKnownFilter, matchesFilter } from './acl.ts'
 
 const ACL: Acl = {
   resourceType: 2,
@@ -53,11 +53,11 @@ describe('invalid ACLs and filters', () => {
     ['kafka-cluster', { resourceType: 4, resourceName: 'mine' }],
     ['principal', { principal: 'alice' }],
   ])('reports an invalid %s', (text, fields) => {
-    expect(problemOfAcl({ ...ACL, ...fields })).toContain(text)
+    expect(findAclProblem({ ...ACL, ...fields })).toContain(text)
   })
 
   it('accepts a valid ACL and filter', () => {
-    expect(problemOfAcl(ACL)).toBeNull()
+    expect(findAclProblem(ACL)).toBeNull()
     expect(isKnownFilter(ANY)).toBe(true)
     expect(isKnownFilter({ ...ANY, operation: 99 })).toBe(false)
   })

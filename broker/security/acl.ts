@@ -79,7 +79,7 @@ export function isKnownFilter(filter: AclFilter): boolean {
 }
 
 /** Returns the reason why a new ACL is invalid, or null. Source: AclControlManager, AclApis. */
-export function problemOfAcl(acl: Acl): string | null {
+export function findAclProblem(acl: Acl): string | null {
   if (!isWithin(acl.resourceType, RESOURCE.TOPIC, RESOURCE.USER))
     return `Invalid resource type ${acl.resourceType}`
   if (!isWithin(acl.patternType, PATTERN.LITERAL, PATTERN.PREFIXED))
@@ -96,7 +96,7 @@ export function problemOfAcl(acl: Acl): string | null {
 
 /** Returns true if the filter selects the ACL. Source: AclBindingFilter. */
 export function matchesFilter(filter: AclFilter, acl: Acl): boolean {
-  const isEqual = (wanted: number, value: number) => wanted === ANY || wanted === value
+  const isEqual = (filterValue: number, value: number) => filterValue === ANY || filterValue === value
   return (
     isEqual(filter.resourceTypeFilter, acl.resourceType) &&
     isEqual(filter.operation, acl.operation) &&

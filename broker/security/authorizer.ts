@@ -69,8 +69,8 @@ class AclIndex {
 
   /** Returns the ACLs that apply to a resource, in groups. */
   *groupsFor(name: string): Generator<readonly Acl[]> {
-    const exact = this.literal.get(name)
-    if (exact !== undefined) yield exact
+    const literalAcls = this.literal.get(name)
+    if (literalAcls !== undefined) yield literalAcls
     const all = name === WILDCARD ? undefined : this.literal.get(WILDCARD)
     if (all !== undefined) yield all
     for (const length of this.prefixLengths) {
@@ -106,17 +106,17 @@ export class Authorizer {
     resource: { readonly type: ResourceType; readonly name: string },
   ): AccessDecision {
     if (this.#settings.superUsers.has(requester.principal)) return SUPER_USER
-    let allowing: Acl | null = null
+    let allowingAcl: Acl | null = null
     let hasAcls = false
     for (const acls of this.#byType.get(RESOURCE[resource.type])?.groupsFor(resource.name) ?? []) {
       hasAcls = true
       for (const acl of acls) {
-        if (!isFor(acl, requester) || !covers(acl, OPERATION[operation])) continue
+        if (!appliesTo(acl, requester) || !covers(acl, OPERATION[operation])) continue
         if (acl.permissionType === PERMISSION.DENY) return { isAllowed: false, rule: 'acl', acl }
-        allowing ??= acl
+        allowingAcl ??= acl
       }
     }
-    if (allowing !== null) return { isAllowed: true, rule: 'acl', acl: allowing }
+    if (allowingAcl !== null) return { isAllowed: true, rule: 'acl', acl: allowingAcl }
     if (hasAcls) return NO_MATCHING_ACL
     return { isAllowed: this.#settings.allowsWithoutAcl, rule: 'no-acl-for-resource', acl: null }
   }
@@ -129,7 +129,7 @@ export class Authorizer {
     if (this.#settings.superUsers.has(requester.principal) || this.#settings.allowsWithoutAcl) return true
     const id = OPERATION[operation]
     const matching = [...(this.#byType.get(RESOURCE[type])?.all() ?? [])].filter(
-      (acl) => isFor(acl, requester) && (acl.operation === id || acl.operation === ALL_OPERATIONS),
+      (acl) => appliesTo(acl, requester) && (acl.operation === id || acl.operation === ALL_OPERATIONS),
     )
     const denied = matching.filter(({ permissionType }) => permissionType === PERMISSION.DENY)
     const isWildcard = ({ patternType, resourceName }: Acl) =>
@@ -147,7 +147,7 @@ function contains(outer: Acl, inner: Acl): boolean {
   return inner.patternType === PATTERN.LITERAL && inner.resourceName === outer.resourceName
 }
 
-function isFor(acl: Acl, { principal, host }: Requester): boolean {
+function appliesTo(acl: Acl, { principal, host }: Requester): boolean {
   if (acl.principal !== principal && acl.principal !== ALL_USERS) return false
   return acl.host === WILDCARD || acl.host === host
 }

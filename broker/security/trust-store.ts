@@ -38,7 +38,7 @@ export function toTrustStore(certificate: string, password: string): Buffer {
       attribute(OID.trustedKeyUsage, oid(OID.anyExtendedKeyUsage)),
     ]),
   )
-  const safe = der(sequence(content(der(sequence(bag)))))
+  const authenticatedSafe = der(sequence(content(der(sequence(bag)))))
   const salt = randomBytes(SALT_BYTES)
   const key = forge().pkcs12.generateKey(
     password,
@@ -48,14 +48,14 @@ export function toTrustStore(certificate: string, password: string): Buffer {
     SHA1_BYTES,
   )
   const mac = createHmac('sha1', Buffer.from(key.getBytes(), 'binary'))
-    .update(safe, 'binary')
+    .update(authenticatedSafe, 'binary')
     .digest('binary')
   const macData = sequence(
     sequence(sequence(oid(OID.sha1), node(forge().asn1.Type.NULL, '')), octets(mac)),
     octets(salt.toString('binary')),
     integer(MAC_ITERATIONS),
   )
-  return Buffer.from(der(sequence(integer(3), content(safe), macData)), 'binary')
+  return Buffer.from(der(sequence(integer(3), content(authenticatedSafe), macData)), 'binary')
 }
 
 function node(type: Asn1['type'], value: string | Asn1[]): Asn1 {

@@ -22,12 +22,12 @@ const EXACT_NUMBER = '\u0000'
 export function parseExactJson(text: string): JsonValue {
   try {
     JSON.parse(text) // checks the syntax before the tokens are replaced
-    const exact = text.replace(TOKENS, (token) =>
+    const markedText = text.replace(TOKENS, (token) =>
       /^[-\d]/.test(token) && String(Number(token)) !== token && isInteger(token)
         ? JSON.stringify(EXACT_NUMBER + token)
         : token,
     )
-    return JSON.parse(exact) as JsonValue // JSON.parse returns nothing else
+    return JSON.parse(markedText) as JsonValue // JSON.parse returns nothing else
   } catch (error) {
     throw new InvalidSchemaError(
       `The schema is not valid JSON: ${error instanceof Error ? error.message : String(error)}`,

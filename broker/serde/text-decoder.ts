@@ -46,15 +46,15 @@ export function isJson(text: string): boolean {
 /** Decodes the first `maxBytes` of a payload. Returns null when the bytes are not text. Synchronous, for previews. */
 export function decodeStart(bytes: Buffer, maxBytes: number): string | null {
   const isCut = bytes.length > maxBytes
-  const text = readText(isCut ? withoutCutCharacter(bytes.subarray(0, maxBytes)) : bytes)
+  const text = readText(isCut ? trimPartialCharacter(bytes.subarray(0, maxBytes)) : bytes)
   return typeof text === 'string' ? text : null
 }
 
 /** Removes an incomplete multi-byte character at the end of the bytes. */
-function withoutCutCharacter(bytes: Buffer): Buffer {
-  for (let back = 1; back <= 3 && back < bytes.length; back += 1) {
-    const byte = bytes[bytes.length - back] ?? 0
-    if ((byte & 0xc0) === 0xc0) return bytes.subarray(0, bytes.length - back)
+function trimPartialCharacter(bytes: Buffer): Buffer {
+  for (let bytesFromEnd = 1; bytesFromEnd <= 3 && bytesFromEnd < bytes.length; bytesFromEnd += 1) {
+    const byte = bytes[bytes.length - bytesFromEnd] ?? 0
+    if ((byte & 0xc0) === 0xc0) return bytes.subarray(0, bytes.length - bytesFromEnd)
     if ((byte & 0x80) === 0) break
   }
   return bytes

@@ -54,8 +54,8 @@ function sample(schema: TextSchema | boolean, scope: SampleScope): JsonValue | u
     const target = resolve(reference, scope.root)
     return target === undefined ? null : sample(target, { ...scope, open: [...scope.open, reference] })
   }
-  const given = schema.examples?.[0] ?? schema.const ?? schema.default ?? schema.enum?.[0]
-  if (given !== undefined && given !== null) return given
+  const declaredExample = schema.examples?.[0] ?? schema.const ?? schema.default ?? schema.enum?.[0]
+  if (declaredExample !== undefined && declaredExample !== null) return declaredExample
   const branches = schema.anyOf ?? schema.oneOf
   if (branches !== undefined) {
     const values = branches.map((branch) => sample(branch, scope)).filter((value) => value !== undefined)

@@ -5,16 +5,16 @@ import type { BatchSpan } from './ranges.ts'
 
 /**
  * Returns the offset ranges of aborted batches in `records`, in order.
- * @param abortedUntil returns the aborted transactions up to an end offset.
+ * @param getAbortedTransactions returns the aborted transactions up to an end offset.
  */
 export function abortedSpans(
   records: Buffer,
-  abortedUntil: (end: number) => readonly AbortedTransaction[],
+  getAbortedTransactions: (end: number) => readonly AbortedTransaction[],
 ): BatchSpan[] {
   const batches = splitBatches(records, 'tolerant')
   const end = batches.at(-1)?.lastOffset
   if (end === undefined) return []
-  const filter = new AbortedTransactionFilter(abortedUntil(end + 1))
+  const filter = new AbortedTransactionFilter(getAbortedTransactions(end + 1))
   return batches
     .filter((batch) => filter.isAborted(records, batch))
     .map(({ baseOffset, lastOffset }) => ({ first: baseOffset, last: lastOffset }))

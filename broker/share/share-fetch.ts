@@ -100,25 +100,26 @@ function readableBytesOf(sharePartition: SharePartition, maxBytes: number): numb
 
 function acquireAll(targets: readonly FetchTarget[], options: ShareFetchOptions): ShareFetchResult[] {
   let leftBytes = options.maxBytes()
-  let leftRecords = options.maxRecords
+  let remainingRecords = options.maxRecords
   let hasRecords = false
   return targets.map((target) => {
     const error = errorOf(target)
     const { partition, sharePartition: shared } = target
     if (error !== null || shared === null) return { ...NO_RECORDS, partition, error }
-    if (leftRecords <= 0 || (leftBytes <= 0 && hasRecords)) return { ...NO_RECORDS, partition, error: null }
+    if (remainingRecords <= 0 || (leftBytes <= 0 && hasRecords))
+      return { ...NO_RECORDS, partition, error: null }
     try {
       const result = shared.acquire({
         memberId: options.member.memberId,
         maxBytes: Math.max(0, Math.min(leftBytes, MAX_PARTITION_READ_BYTES)),
         minOneMessage: !hasRecords,
-        maxRecords: leftRecords,
+        maxRecords: remainingRecords,
         batchSize: options.batchSize,
         isStrict: options.isStrict,
         allocate: options.allocate,
       })
       leftBytes -= result.records.length
-      for (const { first, last } of result.acquired) leftRecords -= last - first + 1
+      for (const { first, last } of result.acquired) remainingRecords -= last - first + 1
       hasRecords ||= result.acquired.length > 0
       return { ...result, partition, error: null }
     } catch (failure) {

@@ -67,7 +67,7 @@ interface WaitingChange {
 export const NO_RECORDS: AcquiredRecords = { records: Buffer.alloc(0), acquired: [] }
 
 /** Errors after which this leader can no longer change the state. */
-const FENCING: ReadonlySet<ErrorName> = new Set([
+const FENCING_ERRORS: ReadonlySet<ErrorName> = new Set([
   'FENCED_STATE_EPOCH',
   'FENCED_LEADER_EPOCH',
   'GROUP_ID_NOT_FOUND',
@@ -315,7 +315,7 @@ export class SharePartition {
       ...this.key,
       error: describeError(error),
     })
-    if (FENCING.has(error.errorName)) this.close(asLeaderError(error))
+    if (FENCING_ERRORS.has(error.errorName)) this.close(asLeaderError(error))
   }
 
   #scheduleExpiry(): void {

@@ -125,7 +125,7 @@ export class ClientTelemetry {
         'The client must wait until the end of the push interval',
       )
     }
-    this.#remember(id, {
+    this.#storeInstance(id, {
       subscriptionId: subscription.subscriptionId,
       pushIntervalMs: subscription.pushIntervalMs,
       lastGetMs: nowMs,
@@ -160,7 +160,7 @@ export class ClientTelemetry {
       isTerminating: false,
       canRequestAgain: false,
     }
-    this.#remember(id, instance)
+    this.#storeInstance(id, instance)
     if (instance.isTerminating)
       throw new KafkaError('INVALID_REQUEST', 'The client has already sent its last push')
     // A client that terminates can push immediately.
@@ -233,7 +233,7 @@ export class ClientTelemetry {
     return { requestedMetrics, pushIntervalMs, subscriptionId }
   }
 
-  #remember(id: Uuid, instance: ClientInstance): void {
+  #storeInstance(id: Uuid, instance: ClientInstance): void {
     this.#instances.delete(id)
     this.#instances.set(id, instance)
     if (this.#instances.size <= MAX_INSTANCES) return
@@ -242,8 +242,11 @@ export class ClientTelemetry {
   }
 }
 
-function isMatch(match: string, facts: { readonly id: Uuid; readonly client: TelemetryClient }): boolean {
-  const { id, client } = facts
+function isMatch(
+  match: string,
+  clientInfo: { readonly id: Uuid; readonly client: TelemetryClient },
+): boolean {
+  const { id, client } = clientInfo
   const values: Readonly<Record<ClientAttribute, string>> = {
     client_instance_id: id,
     client_id: client.clientId,

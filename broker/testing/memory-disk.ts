@@ -72,7 +72,7 @@ export class MemoryDisk implements Disk {
   }
 
   open(path: string, options: { readonly create: boolean }): DiskFile {
-    this.#alive(path)
+    this.#requireAlive(path)
     if (!this.#files.has(path)) {
       if (!options.create || !this.#directories.has(parentOf(path))) throw notFound(path)
       this.#change(path, [path])
@@ -83,13 +83,13 @@ export class MemoryDisk implements Disk {
   }
 
   readFile(path: string): Uint8Array {
-    this.#alive(path)
+    this.#requireAlive(path)
     if (this.failReadOf(path)) throw new DiskError('IO', path, 'injected read failure')
     return this.contentOf(path)
   }
 
   replaceFile(path: string, content: Uint8Array): void {
-    this.#alive(path)
+    this.#requireAlive(path)
     if (!this.#directories.has(parentOf(path))) throw notFound(path)
     // This is atomic. If the process is killed or the disk is full, the old content remains.
     this.admit(path, content.length, () => {})
@@ -103,7 +103,7 @@ export class MemoryDisk implements Disk {
   }
 
   list(path: string): { name: string; isDirectory: boolean; sizeBytes: number }[] {
-    this.#alive(path)
+    this.#requireAlive(path)
     if (!this.#directories.has(path)) throw notFound(path)
     const prefix = path === '/' ? '/' : `${path}/`
     const entries: { name: string; isDirectory: boolean; sizeBytes: number }[] = []
@@ -121,14 +121,14 @@ export class MemoryDisk implements Disk {
   }
 
   makeDirectory(path: string): void {
-    this.#alive(path)
+    this.#requireAlive(path)
     for (let directory = path; directory !== '/' && directory !== ''; directory = parentOf(directory)) {
       this.#directories.add(directory)
     }
   }
 
   rename(from: string, to: string): void {
-    this.#alive(from)
+    this.#requireAlive(from)
     if (this.#directories.has(from)) {
       this.#renameDirectory(from, to)
       return
@@ -140,14 +140,14 @@ export class MemoryDisk implements Disk {
   }
 
   removeFile(path: string): void {
-    this.#alive(path)
+    this.#requireAlive(path)
     if (!this.#files.has(path)) return
     this.#change(path, [path])
     this.#files.delete(path)
   }
 
   removeTree(path: string): void {
-    this.#alive(path)
+    this.#requireAlive(path)
     this.commitNames()
     for (const file of this.#files.keys()) if (file.startsWith(`${path}/`)) this.#files.delete(file)
     for (const directory of this.#directories) {
@@ -169,7 +169,7 @@ export class MemoryDisk implements Disk {
 
   /** Calls `take` with the number of bytes that can be written. Throws if this number is less than `length`. */
   admit(path: string, length: number, take: (allowed: number) => void): void {
-    this.#alive(path)
+    this.#requireAlive(path)
     if (this.failWriteOf(path)) throw new DiskError('IO', path, 'injected write failure')
     const freeBytes = this.isFullAt(path) ? 0 : this.freeBytes
     const allowedBytes = Math.min(length, freeBytes, this.bytesUntilKill)
@@ -230,7 +230,7 @@ export class MemoryDisk implements Disk {
     return content
   }
 
-  #alive(path: string): void {
+  #requireAlive(path: string): void {
     if (this.#isKilled) throw new DiskError('IO', path, 'the process is dead')
   }
 }

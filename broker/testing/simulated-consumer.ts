@@ -34,7 +34,7 @@ export interface SimulatedConsumer {
   leave(fixture: GroupFixture): void
 }
 
-const NOTHING: OwnedPartitions = new Set()
+const NO_PARTITIONS: OwnedPartitions = new Set()
 
 /** Uses the consumer protocol. */
 export class ConsumerProtocolClient implements SimulatedConsumer {
@@ -42,7 +42,7 @@ export class ConsumerProtocolClient implements SimulatedConsumer {
   readonly subscription: SimulatedConsumer['subscription']
   readonly #random: SeededRandom
   #epoch = 0
-  #owned: OwnedPartitions = NOTHING
+  #owned: OwnedPartitions = NO_PARTITIONS
   /** The last assignment that has not been applied yet. */
   #newAssignment: NonNullable<ConsumerGroupHeartbeatResponseInput['assignment']> | null = null
   #answer: TrackedPromise<ConsumerGroupHeartbeatResponseInput> | null = null
@@ -79,7 +79,7 @@ export class ConsumerProtocolClient implements SimulatedConsumer {
     if (answer.value === null) {
       // After a fencing error, revokes all partitions and joins again.
       this.#epoch = 0
-      this.#owned = NOTHING
+      this.#owned = NO_PARTITIONS
       this.#newAssignment = null
       return
     }
@@ -90,7 +90,7 @@ export class ConsumerProtocolClient implements SimulatedConsumer {
   }
 
   leave(fixture: GroupFixture): void {
-    this.#owned = NOTHING
+    this.#owned = NO_PARTITIONS
     fixture.consumerHeartbeat({ memberId: this.name, memberEpoch: -1 })
   }
 
@@ -98,7 +98,7 @@ export class ConsumerProtocolClient implements SimulatedConsumer {
     const { name: memberId, subscription } = this
     const memberEpoch = this.#epoch
     const isJoining = memberEpoch === 0
-    if (isJoining) this.#owned = NOTHING
+    if (isJoining) this.#owned = NO_PARTITIONS
     return {
       memberId,
       memberEpoch,
@@ -129,7 +129,7 @@ export class ClassicProtocolClient implements SimulatedConsumer {
   readonly subscription: SimulatedConsumer['subscription']
   #memberId = ''
   #generation = -1
-  #owned: OwnedPartitions = NOTHING
+  #owned: OwnedPartitions = NO_PARTITIONS
   #join: TrackedPromise<JoinGroupResponseInput> | null = null
   #sync: TrackedPromise<SyncGroupResponseInput> | null = null
   #mustJoin = true
@@ -159,7 +159,7 @@ export class ClassicProtocolClient implements SimulatedConsumer {
       if (outcome === 'UNKNOWN_MEMBER_ID') this.#memberId = ''
       this.#mustJoin = true
     }
-    this.#owned = NOTHING
+    this.#owned = NO_PARTITIONS
     this.#mustJoin = false
     this.#join = fixture.join(
       {
@@ -177,7 +177,7 @@ export class ClassicProtocolClient implements SimulatedConsumer {
   }
 
   leave(fixture: GroupFixture): void {
-    this.#owned = NOTHING
+    this.#owned = NO_PARTITIONS
     if (this.#memberId === '') return
     void fixture.coordinator.leaveGroup('shop', [{ memberId: this.#memberId, groupInstanceId: null }])
   }

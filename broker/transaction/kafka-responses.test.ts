@@ -30,7 +30,7 @@ const DIRECTORY = path.join(import.meta.dirname, 'testdata')
 const GROUP = 'readers'
 
 /** Errors after which a client retries. */
-const RETRIED = new Set([
+const RETRIABLE_ERRORS = new Set([
   'CONCURRENT_TRANSACTIONS',
   'COORDINATOR_NOT_AVAILABLE',
   'COORDINATOR_LOAD_IN_PROGRESS',
@@ -160,7 +160,7 @@ class RequestReplay {
       const [errorCode, ...rest] = await send()
       const error = errorNameOf(errorCode ?? -1)
       outcome = [error, ...rest].join(' ')
-      return !RETRIED.has(error)
+      return !RETRIABLE_ERRORS.has(error)
     })
     return outcome
   }

@@ -49,7 +49,7 @@ interface WaitingMarker {
 }
 
 /** After these results, a marker is not sent again. */
-const FINAL: ReadonlySet<ErrorName> = new Set([
+const FINAL_RESULTS: ReadonlySet<ErrorName> = new Set([
   'NONE',
   'INVALID_PRODUCER_EPOCH',
   'TRANSACTION_COORDINATOR_FENCED',
@@ -69,7 +69,7 @@ export interface TransactionMarkersOptions {
 export class TransactionMarkers {
   readonly #options: TransactionMarkersOptions
   readonly #queues = new Map<number, WaitingMarker[]>()
-  readonly #sending = new Set<number>()
+  readonly #busyBrokers = new Set<number>()
 
   constructor(options: TransactionMarkersOptions) {
     this.#options = options
@@ -96,7 +96,7 @@ export class TransactionMarkers {
           ? 'LEADER_NOT_AVAILABLE'
           : await this.#enqueue(transaction, { topic, partition, leaderId: image.leaderId })
       if (outcome === 'TRANSACTION_COORDINATOR_FENCED') throw new KafkaError(outcome)
-      if (FINAL.has(outcome)) return
+      if (FINAL_RESULTS.has(outcome)) return
       await delay(this.#options.clock, RETRY_DELAY_MS, transaction.signal)
     }
   }
@@ -110,8 +110,8 @@ export class TransactionMarkers {
       const queue = this.#queues.get(leaderId) ?? []
       queue.push({ transaction, topic, partition, resolve })
       this.#queues.set(leaderId, queue)
-      if (this.#sending.has(leaderId)) return
-      this.#sending.add(leaderId)
+      if (this.#busyBrokers.has(leaderId)) return
+      this.#busyBrokers.add(leaderId)
       // Waits until the current tick has ended, so that one request contains all partitions of a transaction.
       Promise.resolve()
         .then(() => this.#sendQueued(leaderId))
@@ -125,7 +125,7 @@ export class TransactionMarkers {
       const batch = queue.splice(0, MAX_MARKERS_PER_REQUEST)
       if (queue.length === 0) this.#queues.delete(leaderId)
       if (batch.length === 0) {
-        this.#sending.delete(leaderId) // There is no `await` after the last check, so a marker that arrives later starts a new loop.
+        this.#busyBrokers.delete(leaderId) // There is no `await` after the last check, so a marker that arrives later starts a new loop.
         return
       }
       await this.#send(leaderId, batch)

@@ -26,7 +26,7 @@ export class TransactionShard implements CoordinatorShard {
   readonly #options: TransactionShardOptions
   readonly #transactions = new Map<string, Transaction>()
   /** Pending changes by transactional id. The promises never reject. */
-  readonly #changing = new Map<string, Promise<void>>()
+  readonly #pendingChanges = new Map<string, Promise<void>>()
 
   constructor(log: ShardLog, options: TransactionShardOptions) {
     this.log = log
@@ -52,12 +52,12 @@ export class TransactionShard implements CoordinatorShard {
 
   /** True while a change of this transactional id is not committed yet. */
   isChanging(transactionalId: string): boolean {
-    return this.#changing.has(transactionalId)
+    return this.#pendingChanges.has(transactionalId)
   }
 
   /** Resolves when the current change of this transactional id is committed or has failed. */
   waitForChange(transactionalId: string): Promise<void> {
-    return this.#changing.get(transactionalId) ?? Promise.resolve()
+    return this.#pendingChanges.get(transactionalId) ?? Promise.resolve()
   }
 
   /**
@@ -71,7 +71,7 @@ export class TransactionShard implements CoordinatorShard {
   ): Promise<void> {
     this.log.requireActive()
     const { before, after } = change
-    if (this.#changing.has(transactionalId) || this.#transactions.get(transactionalId) !== before) {
+    if (this.#pendingChanges.has(transactionalId) || this.#transactions.get(transactionalId) !== before) {
       throw new KafkaError('CONCURRENT_TRANSACTIONS')
     }
     if (before === undefined && this.#transactions.size >= MAX_TRANSACTIONS_PER_PARTITION) {
@@ -82,8 +82,8 @@ export class TransactionShard implements CoordinatorShard {
     this.log.append(encodeTransactionRecord({ transactionalId, transaction: after }, settings))
     this.#replay(transactionalId, after)
     const whenCommitted = this.log.waitForCommit()
-    const end = () => void this.#changing.delete(transactionalId)
-    this.#changing.set(transactionalId, whenCommitted.then(end, end))
+    const end = () => void this.#pendingChanges.delete(transactionalId)
+    this.#pendingChanges.set(transactionalId, whenCommitted.then(end, end))
     await whenCommitted
   }
 

@@ -99,7 +99,7 @@ export class TransactionVerifier {
   readonly order = new RequestOrder()
   readonly #options: TransactionVerifierOptions
   readonly #queues = new Map<number, WaitingVerification[]>()
-  readonly #busy = new Set<number>()
+  readonly #busyCoordinators = new Set<number>()
 
   constructor(options: TransactionVerifierOptions) {
     this.#options = options
@@ -162,8 +162,8 @@ export class TransactionVerifier {
     this.#queues.set(coordinator, queue)
     return new Promise((resolve) => {
       queue.push({ request, resolve })
-      if (this.#busy.has(coordinator)) return
-      this.#busy.add(coordinator)
+      if (this.#busyCoordinators.has(coordinator)) return
+      this.#busyCoordinators.add(coordinator)
       this.#drain(coordinator).catch(this.#options.onFatal)
     })
   }
@@ -172,7 +172,7 @@ export class TransactionVerifier {
     for (;;) {
       const batch = this.#queues.get(coordinator)?.splice(0, MAX_TRANSACTIONS_PER_REQUEST) ?? []
       if (batch.length === 0) {
-        this.#busy.delete(coordinator) // There is no `await` after the last check, so a verification that arrives later starts a new loop.
+        this.#busyCoordinators.delete(coordinator) // There is no `await` after the last check, so a verification that arrives later starts a new loop.
         return
       }
       await this.#send(coordinator, batch)

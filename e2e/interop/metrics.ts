@@ -40,7 +40,7 @@ export const metricsPrograms: readonly Program[] = [
     package: 'kafka',
     limitMs: 240_000,
     checks:
-      'scrapes all nodes after a load of the Java client, loads the exported rules, and has results for the exported queries',
+      'scrapes all nodes after the Java client has sent traffic, loads the exported rules, and returns data for the exported queries',
     missingReason: () =>
       spawnSync('prometheus', ['--version']).status === 0 ? null : 'prometheus is not installed',
     run: queryPrometheus,
@@ -60,7 +60,7 @@ async function compareMBeans(run: Run): Promise<void> {
     const { value } = MBeans.parse(await (await fetch(`${url}/jolokia/read/*:*`)).json())
     for (const [name, attributes] of Object.entries(value)) ownMBeans.push([name, ...Object.keys(attributes)])
   }
-  const own = new Set(ownMBeans.flatMap(keysOf).filter((key) => key.startsWith('kafka.')))
+  const loupeKeys = new Set(ownMBeans.flatMap(keysOf).filter((key) => key.startsWith('kafka.')))
   const port = await freePort()
   const jmx = [`port=${port}`, 'host=127.0.0.1', 'authenticate=false', 'ssl=false'].map(
     (option) => `-Dcom.sun.management.jmxremote.${option}`,
@@ -71,24 +71,27 @@ async function compareMBeans(run: Run): Promise<void> {
   const output = await run.commands.run(javaCommand('MetricsLoad', [bootstrap, String(port)]))
   const kafkaMBeans = output.split('\n').map((line) => line.split('\t'))
   const kafka = new Set(kafkaMBeans.flatMap(keysOf))
-  const unknown = [...own].filter((key) => !kafka.has(key))
+  const keysMissingInKafka = [...loupeKeys].filter((key) => !kafka.has(key))
   run.commands.log(
-    `\n${own.size} attributes compared\n${unknown.map((key) => `only in Loupe: ${key}\n`).join('')}`,
+    `\n${loupeKeys.size} attributes compared\n${keysMissingInKafka.map((key) => `only in Loupe: ${key}\n`).join('')}`,
   )
-  checkCoverage(run, { own: attributesByMetric(ownMBeans), kafka: attributesByMetric(kafkaMBeans) })
-  expectEqual('attributes that Apache Kafka does not have', unknown, [])
+  checkCoverage(run, { loupeMetrics: attributesByMetric(ownMBeans), kafka: attributesByMetric(kafkaMBeans) })
+  expectEqual('attributes that Apache Kafka does not have', keysMissingInKafka, [])
 }
 
 function checkCoverage(
   { brokers }: Run,
-  { own, kafka }: Readonly<Record<'own' | 'kafka', ReadonlyMap<string, readonly string[]>>>,
+  { loupeMetrics, kafka }: Readonly<Record<'loupeMetrics' | 'kafka', ReadonlyMap<string, readonly string[]>>>,
 ): void {
-  const absent = MONITORED_METRICS.filter((metric) => !kafka.has(metric))
+  const metricsMissingInKafka = MONITORED_METRICS.filter((metric) => !kafka.has(metric))
   const missing = MONITORED_METRICS.filter((metric) =>
-    kafka.get(metric)?.some((attribute) => !own.get(metric)?.includes(attribute)),
+    kafka.get(metric)?.some((attribute) => !loupeMetrics.get(metric)?.includes(attribute)),
   )
   const needsFollowers = brokers === 1 ? ['FetcherLagMetrics ConsumerLag'] : []
-  expectEqual('monitored metrics that Kafka does not have', absent, [...needsFollowers, ...REMOVED_METRICS])
+  expectEqual('monitored metrics that Kafka does not have', metricsMissingInKafka, [
+    ...needsFollowers,
+    ...REMOVED_METRICS,
+  ])
   expectEqual('monitored metrics with an attribute that Loupe does not have', missing, [])
 }
 
@@ -129,20 +132,20 @@ async function queryPrometheus(run: Run): Promise<void> {
     folder: run.folder,
     args: ['--config.file=prometheus.yml', '--storage.tsdb.path=samples', `--web.listen-address=${address}`],
   })
-  const open = new Set([
+  const pendingQueries = new Set([
     `sum(up) == ${targets.length}`,
     // 3,000 records, and a transaction marker in each partition.
     'sum(kafka_server_brokertopicmetrics_messagesin_total{topic="load"}) == 3003',
     ...[...sourcesOf([]).keys()].map((metric) => promqlOf({ metric, by: 'each' }) ?? metric),
   ])
-  for (let attempt = 0; attempt < 20 && open.size > 0; attempt += 1) {
+  for (let attempt = 0; attempt < 20 && pendingQueries.size > 0; attempt += 1) {
     await pause(3_000)
-    for (const query of open) {
+    for (const query of pendingQueries) {
       const body = await fetch(`http://${address}/api/v1/query?query=${encodeURIComponent(query)}`)
         .then((response) => response.json())
         .catch(() => null) // Prometheus may still be starting
-      if (QueryResult.safeParse(body).data?.data.result.length) open.delete(query)
+      if (QueryResult.safeParse(body).data?.data.result.length) pendingQueries.delete(query)
     }
   }
-  expectEqual('queries without a result', [...open], [])
+  expectEqual('queries without a result', [...pendingQueries], [])
 }

@@ -13,7 +13,7 @@ const TOPIC = 'letters'
 const RECORD_COUNT = 2_000
 
 /** Above 2^53: a double would end in 992. */
-const EXACT = '9007199254740993'
+const LARGE_INTEGER = '9007199254740993'
 
 const gridOf = (page: Page) => page.getByRole('grid', { name: `Records of ${TOPIC}` })
 const countOf = (page: Page) => page.getByRole('region', { name: 'Progress' }).getByRole('status')
@@ -58,10 +58,10 @@ test('produces a record, which the live tail shows', async ({ loupe: { page } })
   const panel = page.getByRole('region', { name: `Produce to ${TOPIC}` })
   await panel.getByRole('combobox', { name: 'Key', exact: true }).fill('letter-1')
   await panel.locator('.monaco-editor').first().click()
-  await page.keyboard.insertText(`{"id":${EXACT}}`)
+  await page.keyboard.insertText(`{"id":${LARGE_INTEGER}}`)
   await page.keyboard.press('ControlOrMeta+Enter')
   await expect(panel.getByRole('status')).toContainText('Stored in')
-  await expect(gridOf(page)).toContainText(EXACT)
+  await expect(gridOf(page)).toContainText(LARGE_INTEGER)
   await panel.getByRole('button', { name: 'Close' }).click()
   await page.getByRole('button', { name: 'Live', exact: true }).click()
 })
@@ -76,6 +76,6 @@ test('exports all records with exact numbers', async ({ loupe: { page, dataDirec
   const file = fs.readdirSync(dataDirectory).find((name) => name.endsWith('.ndjson')) ?? ''
   const lines = fs.readFileSync(path.join(dataDirectory, file), 'utf8').trim().split('\n')
   expect(lines).toHaveLength(RECORD_COUNT + 1)
-  expect(lines.filter((line) => line.includes(EXACT))).toHaveLength(1)
+  expect(lines.filter((line) => line.includes(LARGE_INTEGER))).toHaveLength(1)
   expect(pageErrors).toEqual([])
 })

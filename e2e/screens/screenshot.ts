@@ -3,16 +3,17 @@ import path from 'node:path'
 import type { Page } from '@playwright/test'
 
 /** Folder of the screenshots. Without it, no screenshots are taken. */
-const PICTURES = process.env['LOUPE_SCREENSHOTS']
+const SCREENSHOT_FOLDER = process.env['LOUPE_SCREENSHOTS']
 
 /** Saves a screenshot as `NAME.png` if LOUPE_SCREENSHOTS is set. */
 export async function saveScreenshot(page: Page, name: string): Promise<void> {
-  if (PICTURES !== undefined) await page.screenshot({ path: path.join(PICTURES, `${name}.png`) })
+  if (SCREENSHOT_FOLDER !== undefined)
+    await page.screenshot({ path: path.join(SCREENSHOT_FOLDER, `${name}.png`) })
 }
 
 /** Like `saveScreenshot`, in both themes and in a large and a small window. */
 export async function saveScreenshots(page: Page, name: string): Promise<void> {
-  if (PICTURES === undefined) return
+  if (SCREENSHOT_FOLDER === undefined) return
   for (const size of [
     { width: 1680, height: 1050 },
     { width: 1280, height: 800 },

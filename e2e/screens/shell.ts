@@ -16,11 +16,11 @@ export const NAVIGATION = [
 
 /** Closes the first-run page if it is open, and waits until the local cluster is running. */
 export async function waitForLocalCluster(page: Page): Promise<void> {
-  const open = page.getByRole('button', { name: 'Open local cluster' })
+  const openButton = page.getByRole('button', { name: 'Open local cluster' })
   const nav = page.getByRole('link', { name: 'Topics', exact: true })
   await expect(nav).toBeVisible({ timeout: scaledMs(30_000) })
   await page.waitForTimeout(300) // the first-run page may still be opening
-  if (await open.isVisible()) await open.click()
+  if (await openButton.isVisible()) await openButton.click()
   await goTo(page, 'Local cluster')
   // The controller has its address before the brokers, but clients cannot use it.
   const brokers = page.getByRole('row', { name: /^Broker \d/ })

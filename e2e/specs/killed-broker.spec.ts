@@ -11,7 +11,7 @@ import { waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial', timeout: scaledMs(60_000) })
 
-const SENTENCE = /^\d+ partitions lost their leader; the longest gap was [\d.]+ m?s$/
+const FAILURE_SUMMARY = /^\d+ partitions lost their leader; the longest gap was [\d.]+ m?s$/
 
 test('shows the events after a kill, including lost leaders and the longest time without a leader', async ({
   loupe: { page },
@@ -27,7 +27,9 @@ test('shows the events after a kill, including lost leaders and the longest time
     'aria-selected',
     'true',
   )
-  await expect(page.getByRole('heading', { name: SENTENCE })).toBeVisible({ timeout: scaledMs(20_000) })
+  await expect(page.getByRole('heading', { name: FAILURE_SUMMARY })).toBeVisible({
+    timeout: scaledMs(20_000),
+  })
   await expect(nodeCell(page, 'Broker 3', 'Leads')).toContainText(/^\d+ → 0$/)
   await expect(page.getByRole('button', { name: 'Start broker 3' }).first()).toHaveClass(/button--primary/)
   await saveScreenshot(page, 'killed-broker')
@@ -35,14 +37,14 @@ test('shows the events after a kill, including lost leaders and the longest time
 })
 
 test('expands an event to show the affected partitions', async ({ loupe: { page } }) => {
-  const moments = page.getByRole('list', { name: 'Events of the failure' })
-  await expect(moments).toContainText('Broker 3 killed')
-  await moments
+  const eventList = page.getByRole('list', { name: 'Events of the failure' })
+  await expect(eventList).toContainText('Broker 3 killed')
+  await eventList
     .getByRole('button', { name: /leaders? elected/ })
     .first()
     .click()
-  await expect(moments).toContainText('__consumer_offsets-')
-  await expect(moments.getByRole('listitem').last()).toContainText('miss a replica')
+  await expect(eventList).toContainText('__consumer_offsets-')
+  await expect(eventList.getByRole('listitem').last()).toContainText('miss a replica')
 })
 
 test('keeps the events after a restart of the app', async ({ loupe }) => {
@@ -50,7 +52,7 @@ test('keeps the events after a restart of the app', async ({ loupe }) => {
   await page.getByRole('button', { name: 'Start broker 3' }).first().click()
   await expect(nodeRow(page, 'Broker 3')).toContainText('Running', { timeout: scaledMs(30_000) })
   await expect(page.getByText('Running with 3 brokers')).toBeVisible()
-  const sentence = await page.getByRole('heading', { name: SENTENCE }).textContent()
+  const sentence = await page.getByRole('heading', { name: FAILURE_SUMMARY }).textContent()
   const restarted = await loupe.restart()
   await waitForLocalCluster(restarted.page)
   await expect(restarted.page.getByRole('heading', { name: sentence ?? '' })).toBeVisible({

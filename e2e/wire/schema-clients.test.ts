@@ -118,9 +118,14 @@ describe('@platformatic/kafka', () => {
       { kind: 'json', text: '{"id":5,"note":"ü"}', schemaKey: id },
     ])
 
-    const own = client().producer({ lingerMs: 0 })
-    await own.send({ topic, partition: 0, key: null, value: await encode(id, null, '{"id":6,"note":"b"}') })
-    await own.close()
+    const loupeProducer = client().producer({ lingerMs: 0 })
+    await loupeProducer.send({
+      topic,
+      partition: 0,
+      key: null,
+      value: await encode(id, null, '{"id":6,"note":"b"}'),
+    })
+    await loupeProducer.close()
     const consumer = new Consumer({ ...options, registry, groupId: uniqueName('group') })
     const stream = await consumer.consume({ topics: [topic], mode: 'earliest' })
     const received: unknown[] = []

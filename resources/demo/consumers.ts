@@ -12,11 +12,11 @@ const CATCH_UP_PHASE_MS = 15_000
 
 /** Runs both groups until `signal` aborts. Rejects with an error that a consumer cannot recover from. */
 export async function runConsumers(client: KafkaClient, signal: AbortSignal): Promise<void> {
-  const open = (groupId: string) =>
+  const createConsumer = (groupId: string) =>
     client.consumer({ groupId, autoOffsetReset: 'earliest', sessionTimeoutMs: 10_000, maxPollRecords: 200 })
   await Promise.all([
-    consume(open('order-fulfilment'), ['orders', 'payments'], { signal, pauseAfter: () => 0 }),
-    consume(open('click-analytics'), ['clicks'], { signal, pauseAfter: createSlowPace() }),
+    consume(createConsumer('order-fulfilment'), ['orders', 'payments'], { signal, pauseAfter: () => 0 }),
+    consume(createConsumer('click-analytics'), ['clicks'], { signal, pauseAfter: createSlowPace() }),
   ])
 }
 

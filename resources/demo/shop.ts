@@ -145,16 +145,16 @@ export class Shop {
     const amount = (totalCents / 100).toFixed(2)
     const payment = `"orderId":${key},"method":"${method}","amount":${amount},"approved":${isApproved},"at":"${at}"`
     // Simulates an outdated producer: invoice payments still use the first schema version.
-    const isOld = method === 'invoice'
+    const usesOldSchema = method === 'invoice'
     const reason = isApproved ? null : this.#pick(DECLINE_REASONS)
-    const added = `,"currency":"EUR","declineReason":${JSON.stringify(reason)}`
-    const paid = {
+    const newSchemaFields = `,"currency":"EUR","declineReason":${JSON.stringify(reason)}`
+    const paymentRecord = {
       topic: 'payments',
       key,
-      value: `{${payment}${isOld ? '' : added}}`,
-      schema: isOld ? 'payment' : 'paymentWithCurrency',
+      value: `{${payment}${usesOldSchema ? '' : newSchemaFields}}`,
+      schema: usesOldSchema ? 'payment' : 'paymentWithCurrency',
     } as const
-    if (!isApproved) return [paid]
+    if (!isApproved) return [paymentRecord]
     const shipment = {
       orderId: key,
       carrier: this.#pick(CARRIERS),
@@ -166,7 +166,7 @@ export class Shop {
         weightKg: (1 + this.#random.below(40)) / 10,
       })),
     }
-    return [paid, { topic: 'shipments', key, value: JSON.stringify(shipment), schema: 'shipment' }]
+    return [paymentRecord, { topic: 'shipments', key, value: JSON.stringify(shipment), schema: 'shipment' }]
   }
 
   #pick<T>(from: readonly T[]): T {

@@ -35,13 +35,13 @@ export async function listGroupOffsets(
 ): Promise<GroupOffsets[]> {
   const work = sendToCoordinators<CommittedOffset[]>(core, scope, async (broker, items) => {
     const outcomes = new Map<string, CommittedOffset[] | KafkaError>()
-    let unanswered = items
-    while (unanswered.length > 0) {
-      let requested = unanswered
+    let remainingItems = items
+    while (remainingItems.length > 0) {
+      let requested = remainingItems
       const response = await core.request(
         offsetFetch,
         (version) => {
-          if (version < FIRST_VERSION_FOR_SEVERAL_GROUPS) requested = unanswered.slice(0, 1)
+          if (version < FIRST_VERSION_FOR_SEVERAL_GROUPS) requested = remainingItems.slice(0, 1)
           return version < FIRST_VERSION_FOR_SEVERAL_GROUPS
             ? { groupId: requested[0] ?? '', topics: null }
             : { groups: requested.map((groupId) => ({ groupId, topics: null })) }
@@ -56,7 +56,7 @@ export async function listGroupOffsets(
           errorOf(group.errorCode, null, 'Describe') ?? toCommittedOffsets(group.topics),
         )
       }
-      unanswered = unanswered.slice(requested.length)
+      remainingItems = remainingItems.slice(requested.length)
     }
     return outcomes
   })

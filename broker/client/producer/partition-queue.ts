@@ -25,7 +25,7 @@ export class PartitionQueue {
    * be in flight, because the broker accepts any first sequence number.
    */
   hasAcknowledged = false
-  #returned: ProducerBatch[] = []
+  #retryBatches: ProducerBatch[] = []
   #sequence = 0
 
   constructor(topic: string, partition: number) {
@@ -34,11 +34,11 @@ export class PartitionQueue {
   }
 
   get isEmpty(): boolean {
-    return this.waitingBatches.length + this.batchesInFlight.length + this.#returned.length === 0
+    return this.waitingBatches.length + this.batchesInFlight.length + this.#retryBatches.length === 0
   }
 
   get isDraining(): boolean {
-    return this.#returned.length > 0
+    return this.#retryBatches.length > 0
   }
 
   /**
@@ -75,7 +75,7 @@ export class PartitionQueue {
 
   /** Returns true if earlier batches are unacknowledged or wait for a retry. */
   hasEarlierBatches(batch: ProducerBatch): boolean {
-    return [...this.batchesInFlight, ...this.#returned].some(({ ordinal }) => ordinal < batch.ordinal)
+    return [...this.batchesInFlight, ...this.#retryBatches].some(({ ordinal }) => ordinal < batch.ordinal)
   }
 
   /** Removes a batch that has completed or failed from the batches in flight. */
@@ -87,7 +87,7 @@ export class PartitionQueue {
   /** Puts an in-flight batch back into the queue for a retry. The batch may have been split. */
   returnForRetry(batch: ProducerBatch, parts: readonly ProducerBatch[] = [batch]): void {
     this.#removeInFlight(batch)
-    this.#returned.push(...parts)
+    this.#retryBatches.push(...parts)
     this.#requeue()
   }
 
@@ -121,8 +121,8 @@ export class PartitionQueue {
   }
 
   #requeue(): void {
-    if (this.batchesInFlight.length > 0 || this.#returned.length === 0) return
-    this.waitingBatches.unshift(...this.#returned.sort((a, b) => a.ordinal - b.ordinal))
-    this.#returned = []
+    if (this.batchesInFlight.length > 0 || this.#retryBatches.length === 0) return
+    this.waitingBatches.unshift(...this.#retryBatches.sort((a, b) => a.ordinal - b.ordinal))
+    this.#retryBatches = []
   }
 }

@@ -60,16 +60,16 @@ export class ProducerBatch {
   #sequence: BatchSequence | null = null
   #encoded: Buffer | null = null
 
-  constructor(position: {
+  constructor(options: {
     readonly topic: string
     readonly partition: number
     readonly createdAtMs: number
     readonly ordinal: number
   }) {
-    this.topic = position.topic
-    this.partition = position.partition
-    this.createdAtMs = position.createdAtMs
-    this.ordinal = position.ordinal
+    this.topic = options.topic
+    this.partition = options.partition
+    this.createdAtMs = options.createdAtMs
+    this.ordinal = options.ordinal
   }
 
   get sequence(): BatchSequence | null {

@@ -134,10 +134,10 @@ export class Sender {
         continue
       }
       const leader = this.#core.peekTopic(queue.topic)?.partitions[queue.partition]?.leaderId ?? -1
-      const ofLeader = byLeader.get(leader)
+      const leaderQueues = byLeader.get(leader)
       if (leader < 0) needsMetadata = true
-      else if (ofLeader === undefined) byLeader.set(leader, [queue])
-      else ofLeader.push(queue)
+      else if (leaderQueues === undefined) byLeader.set(leader, [queue])
+      else leaderQueues.push(queue)
     }
     if (needsMetadata) this.#nextRefreshMs = Math.min(this.#nextRefreshMs, this.#refreshNotBeforeMs)
     wakeAtMs = Math.min(wakeAtMs, this.#refreshMetadata(nowMs))

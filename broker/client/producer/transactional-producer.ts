@@ -30,7 +30,7 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
   readonly #session: TransactionSession
   readonly #producer: KafkaProducer
   /** The operation that ends the transaction, or null. It is still set while the result of a commit is unknown. */
-  #ending: 'commit' | 'abort' | null = null
+  #pendingEnd: 'commit' | 'abort' | null = null
   #isBusy = false
 
   /** @throws KafkaError INVALID_REQUEST for an empty transactional id. */
@@ -106,7 +106,7 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
 
   abort(options: CallOptions = {}): Promise<void> {
     return this.#exclusive(async () => {
-      if (this.#ending === 'commit' && this.#session.isOpen) {
+      if (this.#pendingEnd === 'commit' && this.#session.isOpen) {
         throw new KafkaError('INVALID_TXN_STATE', 'The transaction may be committed: call commit again')
       }
       if (!this.#session.isOpen) throw new KafkaError('INVALID_TXN_STATE', 'No transaction is open')
@@ -118,7 +118,8 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
   }
 
   async close(): Promise<void> {
-    const canAbort = this.#session.isOpen && this.#session.fatalError === null && this.#ending !== 'commit'
+    const canAbort =
+      this.#session.isOpen && this.#session.fatalError === null && this.#pendingEnd !== 'commit'
     try {
       if (canAbort) await this.abort()
     } finally {
@@ -133,10 +134,10 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
   }
 
   async #end(kind: 'commit' | 'abort', options: CallOptions): Promise<void> {
-    this.#ending = kind
+    this.#pendingEnd = kind
     const scope = this.#core.scope(options, DEFAULT_END_TIMEOUT_MS)
     const restartsSequences = await this.#session.end(kind === 'commit', scope)
-    this.#ending = null
+    this.#pendingEnd = null
     if (restartsSequences) this.#producer.restartSequences()
   }
 
@@ -145,7 +146,7 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
     if (this.#session.fatalError !== null) return this.#session.fatalError
     if (this.#session.failure !== null) return this.#session.failure
     if (!this.#session.isOpen) return new KafkaError('INVALID_TXN_STATE', 'No transaction is open')
-    const isEnding = this.#ending !== null && this.#ending !== call
+    const isEnding = this.#pendingEnd !== null && this.#pendingEnd !== call
     return isEnding ? new KafkaError('INVALID_TXN_STATE', 'The transaction is ending') : null
   }
 

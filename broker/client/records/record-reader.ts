@@ -120,7 +120,7 @@ export class RecordReader {
   readonly #topics = new Map<string, TopicMetadata>()
   readonly #busyLeaders = new Set<number>()
   readonly #maxBytes = new WeakMap<PartitionReader, number>()
-  readonly #closing = new AbortController()
+  readonly #closeController = new AbortController()
   #isRefreshing = false
   #needsRefresh = false
   #refreshedAtMs = Number.POSITIVE_INFINITY
@@ -154,14 +154,14 @@ export class RecordReader {
 
   /** Cancels all fetches. */
   close(): void {
-    this.#closing.abort(new KafkaError('NETWORK_EXCEPTION', 'The reader was closed'))
+    this.#closeController.abort(new KafkaError('NETWORK_EXCEPTION', 'The reader was closed'))
     this.#cancelTimer()
     this.#partitions.clear()
   }
 
   /** Sends a fetch to every leader that has due partitions and no fetch in flight. */
   advance(): void {
-    if (this.#closing.signal.aborted) return
+    if (this.#closeController.signal.aborted) return
     const { runtime, refreshIntervalMs } = this.#options
     const nowMs = runtime.clock.monotonicMs()
     const byLeader = new Map<number, PartitionReader[]>()
@@ -245,13 +245,13 @@ export class RecordReader {
           maxBytes: this.#maxBytes.get(partition) ?? partitionBytes,
           leaderEpoch: this.#topics.get(partition.topic)?.partitions[partition.partition]?.leaderEpoch ?? -1,
         })),
-        signal: this.#closing.signal,
+        signal: this.#closeController.signal,
         timeoutMs: fetchTimeoutMs,
       })
       this.#failedFetches = 0
       this.#receive(fetches, rows, sentAtMs)
     } catch (error) {
-      if (this.#closing.signal.aborted) return
+      if (this.#closeController.signal.aborted) return
       if (!(error instanceof KafkaError)) throw error
       this.#failedFetches += 1
       this.#needsRefresh = true
@@ -259,7 +259,7 @@ export class RecordReader {
     } finally {
       this.#busyLeaders.delete(leader)
       for (const partition of partitions) partition.isFetching = false
-      if (!this.#closing.signal.aborted) this.#options.onChange()
+      if (!this.#closeController.signal.aborted) this.#options.onChange()
     }
   }
 
@@ -309,7 +309,7 @@ export class RecordReader {
     const { topic, partition, seekCount } = fetch.partition
     fetch.partition.notBeforeMs = Number.POSITIVE_INFINITY
     const { isolation, fetchTimeoutMs } = this.#options
-    const options = { isolation, signal: this.#closing.signal, timeoutMs: fetchTimeoutMs }
+    const options = { isolation, signal: this.#closeController.signal, timeoutMs: fetchTimeoutMs }
     try {
       const timestamps = [EARLIEST_TIMESTAMP, LATEST_TIMESTAMP]
       const results = await this.#source.admin.listOffsets(
@@ -326,7 +326,7 @@ export class RecordReader {
       fetch.partition.notBeforeMs = this.#options.runtime.clock.monotonicMs() + OUT_OF_RANGE_PAUSE_MS
       this.#options.onChange()
     } catch (error) {
-      if (this.#closing.signal.aborted) return
+      if (this.#closeController.signal.aborted) return
       if (!(error instanceof KafkaError)) throw error
       this.#fail(fetch, { error, sentAtMs })
       this.#options.onChange()
@@ -400,15 +400,15 @@ export class RecordReader {
       .metadata({
         topics,
         fresh: canUseCache,
-        signal: this.#closing.signal,
+        signal: this.#closeController.signal,
         timeoutMs: this.#options.fetchTimeoutMs,
       })
       .then(
         (cluster) => {
-          for (const topic of topics) this.#learn(topic, cluster.topics.get(topic), startedAtMs)
+          for (const topic of topics) this.#updateTopicMetadata(topic, cluster.topics.get(topic), startedAtMs)
         },
         (error: unknown) => {
-          if (this.#closing.signal.aborted) return
+          if (this.#closeController.signal.aborted) return
           if (!(error instanceof KafkaError)) throw error
           for (const partition of this.#partitions) {
             if (this.#leaderOf(partition) === null) this.#failNow(partition, { error, sentAtMs: startedAtMs })
@@ -418,11 +418,11 @@ export class RecordReader {
       .finally(() => {
         this.#isRefreshing = false
         this.#refreshedAtMs = this.#options.runtime.clock.monotonicMs()
-        if (!this.#closing.signal.aborted) this.#options.onChange()
+        if (!this.#closeController.signal.aborted) this.#options.onChange()
       })
   }
 
-  #learn(name: string, topic: TopicMetadata | undefined, sentAtMs: number): void {
+  #updateTopicMetadata(name: string, topic: TopicMetadata | undefined, sentAtMs: number): void {
     if (topic !== undefined) this.#topics.set(name, topic)
     if (topic !== undefined) this.#options.onTopic?.(topic)
     for (const partition of this.#partitions) {

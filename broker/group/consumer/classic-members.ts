@@ -152,9 +152,10 @@ export class ClassicMembers {
       hasSubscriptionChanged: hasChanged,
       ownedPartitions,
     }
-    const holder = request.groupInstanceId === null ? undefined : group.staticMember(request.groupInstanceId)
-    if (holder !== undefined && this.#canDowngrade(group, holder)) {
-      return this.#downgrade(group, { holder, after: updatedMember, hasChanged })
+    const staticMember =
+      request.groupInstanceId === null ? undefined : group.staticMember(request.groupInstanceId)
+    if (staticMember !== undefined && this.#canDowngrade(group, staticMember)) {
+      return this.#downgrade(group, { staticMember, after: updatedMember, hasChanged })
     }
     const decision = decideChange(group, change, this.#groups.changeContext(groupId))
     const metadataOffset = context.image.lastOffset
@@ -171,26 +172,30 @@ export class ClassicMembers {
     return joinResponse(decision.member, decision.member.memberEpoch)
   }
 
-  #canDowngrade(group: ConsumerGroup, holder: ConsumerMember): boolean {
-    if (holder.classic !== null) return false
+  #canDowngrade(group: ConsumerGroup, staticMember: ConsumerMember): boolean {
+    if (staticMember.classic !== null) return false
     const settings = this.#groups.context.settings()
-    return canDowngrade(group, new Set([holder.memberId]), { settings, joiningCount: 1 })
+    return canDowngrade(group, new Set([staticMember.memberId]), { settings, joiningCount: 1 })
   }
 
   /** Converts the group to a classic group when the last consumer protocol member rejoins with the classic protocol. */
   async #downgrade(
     group: ConsumerGroup,
     {
-      holder,
+      staticMember,
       after,
       hasChanged,
-    }: { readonly holder: ConsumerMember; readonly after: ConsumerMember; readonly hasChanged: boolean },
+    }: {
+      readonly staticMember: ConsumerMember
+      readonly after: ConsumerMember
+      readonly hasChanged: boolean
+    },
   ): Promise<JoinResponse> {
     const remainingMembers = [...group.members.values()].filter(
-      ({ memberId }) => memberId !== holder.memberId,
+      ({ memberId }) => memberId !== staticMember.memberId,
     )
     const generation = group.groupEpoch + (hasChanged ? 1 : 0)
-    const replacedIds = new Map([[after.memberId, holder.memberId]])
+    const replacedIds = new Map([[after.memberId, staticMember.memberId]])
     const classic = this.#groups.toClassic(group, [...remainingMembers, after], { generation, replacedIds })
     await this.#groups.downgrade(group, classic, hasChanged ? 'a static member was replaced' : null)
     return joinResponse(after, generation)
@@ -228,8 +233,8 @@ export class ClassicMembers {
 function requireRequestedMember(group: ConsumerGroup, leavingMember: LeavingMember): ConsumerMember {
   const { memberId, groupInstanceId: instanceId } = leavingMember
   const hasOnlyInstanceId = memberId === UNKNOWN_MEMBER && instanceId !== null
-  const holder = hasOnlyInstanceId ? group.staticMember(instanceId) : undefined
-  return holder ?? requireLeavingMember(group, { memberId, instanceId })
+  const staticMember = hasOnlyInstanceId ? group.staticMember(instanceId) : undefined
+  return staticMember ?? requireLeavingMember(group, { memberId, instanceId })
 }
 
 function findOrCreateMember(
@@ -240,13 +245,15 @@ function findOrCreateMember(
   const { request, memberId } = join
   const { groupInstanceId } = request
   if (groupInstanceId === null) return group.members.get(memberId) ?? emptyMember(memberId)
-  const holder = group.staticMember(groupInstanceId)
+  const staticMember = group.staticMember(groupInstanceId)
   if (request.memberId === UNKNOWN_MEMBER) {
-    return holder === undefined ? emptyMember(memberId) : replaceStatic(group, { holder, memberId }, records)
+    return staticMember === undefined
+      ? emptyMember(memberId)
+      : replaceStatic(group, { staticMember, memberId }, records)
   }
-  if (holder === undefined) throw unknownInstanceError(groupInstanceId)
-  checkInstance(holder, memberId, groupInstanceId)
-  return holder
+  if (staticMember === undefined) throw unknownInstanceError(groupInstanceId)
+  checkInstance(staticMember, memberId, groupInstanceId)
+  return staticMember
 }
 
 /** Applies a JoinGroup request to a member. */

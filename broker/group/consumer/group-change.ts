@@ -152,6 +152,6 @@ function targetOf(group: ConsumerGroup, member: ConsumerMember): Assignment {
 }
 
 function replacedMemberId(group: ConsumerGroup, { memberId, instanceId }: ConsumerMember): string | null {
-  const holder = instanceId === null ? undefined : group.staticMembers.get(instanceId)
-  return holder === undefined || holder === memberId ? null : holder
+  const staticMemberId = instanceId === null ? undefined : group.staticMembers.get(instanceId)
+  return staticMemberId === undefined || staticMemberId === memberId ? null : staticMemberId
 }

@@ -189,31 +189,31 @@ function findOrCreateStaticMember(
   records: ConsumerRecord[],
 ): ConsumerMember {
   const { memberId, memberEpoch } = request
-  const holder = group.staticMember(instanceId)
+  const staticMember = group.staticMember(instanceId)
   if (memberEpoch !== JOIN_EPOCH) {
-    if (holder === undefined) throw unknownInstanceError(instanceId)
-    checkInstance(holder, memberId, instanceId)
-    checkEpoch(holder, memberEpoch, owned)
-    return holder
+    if (staticMember === undefined) throw unknownInstanceError(instanceId)
+    checkInstance(staticMember, memberId, instanceId)
+    checkEpoch(staticMember, memberEpoch, owned)
+    return staticMember
   }
-  if (holder === undefined) return group.members.get(memberId) ?? emptyMember(memberId)
-  if (holder.classic === null && holder.memberEpoch !== STATIC_LEAVE_EPOCH) {
+  if (staticMember === undefined) return group.members.get(memberId) ?? emptyMember(memberId)
+  if (staticMember.classic === null && staticMember.memberEpoch !== STATIC_LEAVE_EPOCH) {
     throw new KafkaError(
       'UNRELEASED_INSTANCE_ID',
-      `Static member ${memberId} with instance id ${instanceId} cannot join the group because the instance id is owned by ${holder.memberId} member.`,
+      `Static member ${memberId} with instance id ${instanceId} cannot join the group because the instance id is owned by ${staticMember.memberId} member.`,
     )
   }
-  return replaceStatic(group, { holder, memberId }, records)
+  return replaceStatic(group, { staticMember, memberId }, records)
 }
 
 /** Gives a static member a new member id, and adds the records for this change. */
 export function replaceStatic(
   group: ConsumerGroup,
-  { holder, memberId }: { readonly holder: ConsumerMember; readonly memberId: string },
+  { staticMember, memberId }: { readonly staticMember: ConsumerMember; readonly memberId: string },
   records: ConsumerRecord[],
 ): ConsumerMember {
-  const replacement = { ...holder, memberId, memberEpoch: JOIN_EPOCH, previousMemberEpoch: JOIN_EPOCH }
-  records.push(...replacementRecords(group, holder, replacement))
+  const replacement = { ...staticMember, memberId, memberEpoch: JOIN_EPOCH, previousMemberEpoch: JOIN_EPOCH }
+  records.push(...replacementRecords(group, staticMember, replacement))
   return replacement
 }
 
@@ -239,11 +239,11 @@ function checkEpoch(member: ConsumerMember, receivedEpoch: number, ownedPartitio
 }
 
 /** @throws KafkaError FENCED_INSTANCE_ID when another member has the instance id. */
-export function checkInstance(holder: ConsumerMember, memberId: string, instanceId: string): void {
-  if (holder.memberId === memberId) return
+export function checkInstance(staticMember: ConsumerMember, memberId: string, instanceId: string): void {
+  if (staticMember.memberId === memberId) return
   throw new KafkaError(
     'FENCED_INSTANCE_ID',
-    `Static member ${memberId} with instance id ${instanceId} was fenced by member ${holder.memberId}.`,
+    `Static member ${memberId} with instance id ${instanceId} was fenced by member ${staticMember.memberId}.`,
   )
 }
 

@@ -20,10 +20,10 @@ export function requireLeavingMember(
     if (member === undefined) throw unknownMemberError(group.groupId, memberId)
     return member
   }
-  const holder = group.staticMember(instanceId)
-  if (holder === undefined) throw unknownInstanceError(instanceId)
-  checkInstance(holder, memberId, instanceId)
-  return holder
+  const staticMember = group.staticMember(instanceId)
+  if (staticMember === undefined) throw unknownInstanceError(instanceId)
+  checkInstance(staticMember, memberId, instanceId)
+  return staticMember
 }
 
 /** A static member leaves temporarily. It keeps the partitions until the session expires. */

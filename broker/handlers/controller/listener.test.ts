@@ -34,8 +34,13 @@ describe("the controller's listener", () => {
     expect(responses[0]?.partitions[0]?.records?.length).toBeGreaterThan(61)
     const other = await metadataFetch(0, { topicId: 'AAAAAAAAAAAAAAAAAAAAZQ' })
     expect(errorNameOf(other.errorCode)).toBe('UNKNOWN_TOPIC_OR_PARTITION')
-    const beyond = await metadataFetch(1_000_000, { topic: METADATA_TOPIC, topicId: METADATA_TOPIC_ID })
-    expect(errorNameOf(beyond.responses[0]?.partitions[0]?.errorCode ?? 0)).toBe('OFFSET_OUT_OF_RANGE')
+    const outOfRangeResponse = await metadataFetch(1_000_000, {
+      topic: METADATA_TOPIC,
+      topicId: METADATA_TOPIC_ID,
+    })
+    expect(errorNameOf(outOfRangeResponse.responses[0]?.partitions[0]?.errorCode ?? 0)).toBe(
+      'OFFSET_OUT_OF_RANGE',
+    )
   })
 
   const registration = {
@@ -61,7 +66,7 @@ describe("the controller's listener", () => {
   })
 
   it('rejects heartbeats and producer id requests of unknown brokers and with old broker epochs', async () => {
-    const beat = async (brokerId: number, brokerEpoch: number) => {
+    const sendHeartbeat = async (brokerId: number, brokerEpoch: number) => {
       const response = await cluster.call(
         brokerHeartbeat,
         { brokerId, brokerEpoch, currentMetadataOffset: 0, wantFence: false, wantShutDown: false },
@@ -69,8 +74,8 @@ describe("the controller's listener", () => {
       )
       return errorNameOf(response.errorCode)
     }
-    expect(await beat(55, 1)).toBe('BROKER_ID_NOT_REGISTERED')
-    expect(await beat(1, 0)).toBe('STALE_BROKER_EPOCH')
+    expect(await sendHeartbeat(55, 1)).toBe('BROKER_ID_NOT_REGISTERED')
+    expect(await sendHeartbeat(1, 0)).toBe('STALE_BROKER_EPOCH')
     const ids = await cluster.call(
       allocateProducerIds,
       { brokerId: 55, brokerEpoch: 0 },

@@ -71,9 +71,9 @@ class FetchSession {
     }
     for (const target of targetsOf(request)) {
       const key = keyOf(target, target.request.partition)
-      const known = this.targets.get(key)
-      if (known === undefined) this.targets.set(key, target)
-      else known.request = target.request
+      const existingTarget = this.targets.get(key)
+      if (existingTarget === undefined) this.targets.set(key, target)
+      else existingTarget.request = target.request
     }
   }
 

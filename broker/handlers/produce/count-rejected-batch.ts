@@ -3,10 +3,10 @@ import type { KafkaError } from '../../wire/kafka-error.ts'
 import { recordErrorsOf } from './record-errors.ts'
 
 /** Errors that Kafka expects. It does not count them as failed requests. */
-const EXPECTED = /^(NOT_LEADER|UNKNOWN_TOPIC|CORRUPT_MESSAGE|KAFKA_STORAGE)|TOO_LARGE|AUTHORIZATION/
+const EXPECTED_ERRORS = /^(NOT_LEADER|UNKNOWN_TOPIC|CORRUPT_MESSAGE|KAFKA_STORAGE)|TOO_LARGE|AUTHORIZATION/
 
 /** These causes have the same error codes. Only their messages differ. */
-const CAUSES: readonly (readonly [RegExp, TopicMeterName])[] = [
+const METERS_BY_MESSAGE: readonly (readonly [RegExp, TopicMeterName])[] = [
   [/needs a key/, 'NoKeyCompactedTopicRecords'],
   [/magic|message format/, 'InvalidMagicNumberRecords'],
   [/checksum/, 'InvalidMessageCrcRecords'],
@@ -22,9 +22,9 @@ export function countRejectedBatch(
   const { errorName } = error
   metrics.meters.TotalProduceRequests.mark(topic)
   if (errorName === 'MESSAGE_TOO_LARGE') metrics.meters.BytesRejected.mark(topic, sizeBytes)
-  if (!EXPECTED.test(errorName)) metrics.meters.FailedProduceRequests.mark(topic)
+  if (!EXPECTED_ERRORS.test(errorName)) metrics.meters.FailedProduceRequests.mark(topic)
   if (errorName !== 'INVALID_RECORD' && errorName !== 'CORRUPT_MESSAGE') return
   const message = recordErrorsOf(error)[0]?.batchIndexErrorMessage ?? error.message
-  const cause = CAUSES.find(([pattern]) => pattern.test(message))
+  const cause = METERS_BY_MESSAGE.find(([pattern]) => pattern.test(message))
   if (cause !== undefined) metrics.meters[cause[1]].mark(topic)
 }

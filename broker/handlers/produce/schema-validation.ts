@@ -49,14 +49,14 @@ export async function findRefusedRecords(
   topics: readonly CheckedTopic[],
   { services }: RequestContext<BrokerServices>,
 ): Promise<RefusedRecords> {
-  const refused = new Map<Buffer, KafkaError>()
+  const errorByBatch = new Map<Buffer, KafkaError>()
   for (const { name, settings, data } of topics)
     for (const { index, records } of data.partitionData) {
       if (records === null || services.replicas.find(name, index)?.isLeader !== true) continue
       const error = await findError(records, { name, settings, schemas: services.schemas })
-      if (error !== null) refused.set(records, error)
+      if (error !== null) errorByBatch.set(records, error)
     }
-  return refused
+  return errorByBatch
 }
 
 interface CheckOptions {

@@ -16,9 +16,9 @@ export function byTopic<Part>(
 ): { topicId: Uuid; partitions: Part[] }[] {
   const topics = new Map<Uuid, Part[]>()
   for (const { partition, partitionResponse } of parts) {
-    const present = topics.get(partition.topicId) ?? []
-    present.push(partitionResponse)
-    topics.set(partition.topicId, present)
+    const topicPartitions = topics.get(partition.topicId) ?? []
+    topicPartitions.push(partitionResponse)
+    topics.set(partition.topicId, topicPartitions)
   }
   return [...topics].map(([topicId, partitions]) => ({ topicId, partitions }))
 }

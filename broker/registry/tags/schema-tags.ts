@@ -33,9 +33,12 @@ type Source = Pick<StoredSchema, 'schema' | 'schemaType'>
 const TARGETS = { AVRO: avroTargets, JSON: jsonSchemaTargets, PROTOBUF: protobufTargets }
 
 /** Returns the records and fields with one of these tags. `*` matches all tags. */
-export function findTags({ schema, schemaType }: Source, wanted: readonly string[]): readonly EntityTags[] {
+export function findTags(
+  { schema, schemaType }: Source,
+  requestedTags: readonly string[],
+): readonly EntityTags[] {
   return TARGETS[schemaType](schema)
-    .filter(({ tags }) => tags.some((tag) => wanted.includes('*') || wanted.includes(tag)))
+    .filter(({ tags }) => tags.some((tag) => requestedTags.includes('*') || requestedTags.includes(tag)))
     .map(({ entityPath, entityType, tags }) => ({
       schemaEntity: { entityPath, entityType },
       tags: [...tags],

@@ -13,7 +13,7 @@ export function plainMechanism(users: ReadonlyMap<string, string>): SaslMechanis
       if (username === '') throw authenticationFailed('Authentication failed: the user name is empty')
       if (password === '') throw authenticationFailed('Authentication failed: the password is empty')
       const expected = users.get(username)
-      if (expected === undefined || !isSame(expected, password)) {
+      if (expected === undefined || !isSamePassword(expected, password)) {
         throw authenticationFailed('Authentication failed: Invalid username or password')
       }
       if (authorizationId !== '' && authorizationId !== username) {
@@ -27,7 +27,7 @@ export function plainMechanism(users: ReadonlyMap<string, string>): SaslMechanis
 }
 
 /** Compares two passwords in constant time. */
-function isSame(expected: string, actual: string): boolean {
+function isSamePassword(expected: string, actual: string): boolean {
   const digest = (text: string) => createHash('sha256').update(text).digest()
   return timingSafeEqual(digest(expected), digest(actual))
 }

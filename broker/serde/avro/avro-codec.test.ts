@@ -162,7 +162,7 @@ describe('invalid payloads', () => {
 
   it('limits the depth', () => {
     const list = codecFor({ type: 'record', name: 'L', fields: [{ name: 'next', type: ['null', 'L'] }] })
-    expect(() => list.decode(Buffer.alloc(100_000, 2))).toThrow(/more than 500 records/)
+    expect(() => list.decode(Buffer.alloc(100_000, 2))).toThrow(/more than 500 levels/)
   })
 })
 
@@ -239,7 +239,7 @@ describe('reading one field', () => {
     for (let length = 0; length < payload.length; length += 1)
       expect(() => read('id')?.(payload.subarray(0, length))).toThrow(/^The payload ends before/)
     expect(() => read('id')?.(Buffer.concat([payload, payload]))).toThrow(/more bytes follow/)
-    expect(() => read('none')?.(Buffer.alloc(100_000, 2))).toThrow(/more than 500 records/)
+    expect(() => read('none')?.(Buffer.alloc(100_000, 2))).toThrow(/more than 500 levels/)
   })
 })
 

@@ -34,11 +34,11 @@ export function openAvroCodec(schema: AvroText, reader: AvroText = schema): Sche
 
 /** Parses a schema with its references. @throws InvalidSchemaError. */
 export function parseAvroSchema({ text, references }: AvroText): AvroType {
-  const known: NamedTypes = new Map()
-  for (const reference of references) parseAvroType(parseExactJson(reference.text), known)
+  const namedTypes: NamedTypes = new Map()
+  for (const reference of references) parseAvroType(parseExactJson(reference.text), namedTypes)
   // The name of a primitive type is valid without quotes.
   const json = /^[a-z]+$/.test(text.trim()) ? JSON.stringify(text.trim()) : text
-  return parseAvroType(parseExactJson(json), known)
+  return parseAvroType(parseExactJson(json), namedTypes)
 }
 
 /** Reads a whole payload. @throws PayloadError. */
@@ -51,7 +51,9 @@ function readPayload<Result>(read: (cursor: AvroCursor) => Result, bytes: Buffer
     if (!(error instanceof KafkaError)) throw error
     throw new PayloadError('The payload ends before all fields of the schema.')
   }
-  const left = bytes.length - cursor.position
-  if (left === 0) return result
-  throw new PayloadError(`The payload does not match the schema: ${left} more bytes follow the value.`)
+  const remainingBytes = bytes.length - cursor.position
+  if (remainingBytes === 0) return result
+  throw new PayloadError(
+    `The payload does not match the schema: ${remainingBytes} more bytes follow the value.`,
+  )
 }

@@ -65,7 +65,7 @@ export class AvroCursor extends RecordCursor {
   enter(): void {
     this.#depth += 1
     if (this.#depth > MAX_DEPTH)
-      throw new PayloadError(`The payload has more than ${MAX_DEPTH} records inside each other.`)
+      throw new PayloadError(`The payload has more than ${MAX_DEPTH} levels of nested records.`)
   }
 
   leave(): void {

@@ -4,16 +4,16 @@ import { type AvroType, nameOfType } from './avro-type.ts'
 export function avroNames(type: AvroType): readonly string[] {
   const names = new Set<string>()
   const visited = new Set<AvroType>()
-  const visit = (one: AvroType) => {
-    if (visited.has(one)) return
-    visited.add(one)
-    names.add(nameOfType(one))
-    if (one.kind === 'union') one.branches.forEach(visit)
-    else if (one.kind === 'array') visit(one.items)
-    else if (one.kind === 'map') visit(one.values)
-    else if (one.kind === 'enum') for (const symbol of one.symbols) names.add(symbol)
-    else if (one.kind === 'record')
-      for (const field of one.fields) {
+  const visit = (currentType: AvroType) => {
+    if (visited.has(currentType)) return
+    visited.add(currentType)
+    names.add(nameOfType(currentType))
+    if (currentType.kind === 'union') currentType.branches.forEach(visit)
+    else if (currentType.kind === 'array') visit(currentType.items)
+    else if (currentType.kind === 'map') visit(currentType.values)
+    else if (currentType.kind === 'enum') for (const symbol of currentType.symbols) names.add(symbol)
+    else if (currentType.kind === 'record')
+      for (const field of currentType.fields) {
         names.add(field.name)
         visit(field.type)
       }

@@ -61,8 +61,8 @@ class FieldCompiler {
   }
 
   #compileRecord(record: RecordType, path: Path): AvroFieldReader {
-    const known = path === null ? this.#skippedRecords.get(record) : undefined
-    if (known !== undefined) return known
+    const cachedSkipper = path === null ? this.#skippedRecords.get(record) : undefined
+    if (cachedSkipper !== undefined) return cachedSkipper
     const fields: AvroFieldReader[] = []
     const read: AvroFieldReader = (cursor) => {
       cursor.enter()
@@ -78,15 +78,15 @@ class FieldCompiler {
 
   #compileArray({ items }: ArrayType, path: Path): AvroFieldReader {
     const [name = '', ...rest] = path ?? []
-    const wanted = /^(?:0|[1-9]\d*)$/.test(name) ? Number(name) : -1
+    const itemIndex = /^(?:0|[1-9]\d*)$/.test(name) ? Number(name) : -1
     const skip = this.compile(items, null)
-    const read = wanted < 0 ? skip : this.compile(items, rest)
+    const read = itemIndex < 0 ? skip : this.compile(items, rest)
     return (cursor) => {
       let found: string | null = null
       let index = 0
       for (let count = cursor.readBlockCount(); count > 0; count = cursor.readBlockCount())
         for (const end = index + count; index < end; index += 1)
-          if (index === wanted) found = read(cursor)
+          if (index === itemIndex) found = read(cursor)
           else skip(cursor)
       return found
     }

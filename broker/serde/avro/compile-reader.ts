@@ -74,8 +74,8 @@ class Compiler {
   #compileRecord(writer: RecordType, reader: RecordType): AvroReader {
     const byReader = this.#records.get(writer) ?? new Map<RecordType, AvroReader>()
     this.#records.set(writer, byReader)
-    const known = byReader.get(reader)
-    if (known !== undefined) return known
+    const cachedReader = byReader.get(reader)
+    if (cachedReader !== undefined) return cachedReader
     const fields: { readonly prefix: string | null; readonly read: AvroReader }[] = []
     const read: AvroReader = (cursor) => {
       cursor.enter()
@@ -150,8 +150,8 @@ function mismatch(writer: AvroType, reader: AvroType): AvroReader {
 
 function readSymbol(writer: EnumType, reader: EnumType): AvroReader {
   const texts = writer.symbols.map((symbol) => {
-    const known = reader.symbols.includes(symbol) ? symbol : reader.defaultSymbol
-    return known === null ? null : JSON.stringify(known)
+    const readerSymbol = reader.symbols.includes(symbol) ? symbol : reader.defaultSymbol
+    return readerSymbol === null ? null : JSON.stringify(readerSymbol)
   })
   return (cursor) => {
     const index = cursor.readIndex(texts.length)
@@ -181,7 +181,7 @@ function readEntries(read: AvroReader): AvroReader {
 }
 
 /** ASCII characters that need no escaping in a JSON string. */
-const PLAIN = Uint8Array.from({ length: 256 }, (_, byte) =>
+const UNESCAPED_ASCII = Uint8Array.from({ length: 256 }, (_, byte) =>
   byte >= 0x20 && byte < 0x80 && byte !== 0x22 && byte !== 0x5c ? 1 : 0,
 )
 
@@ -190,7 +190,7 @@ function readString(cursor: AvroCursor): string {
   const start = cursor.readLength()
   const end = cursor.position
   let at = start
-  while (at < end && PLAIN[bytes[at] as number] === 1) at += 1 // `end` is within the buffer
+  while (at < end && UNESCAPED_ASCII[bytes[at] as number] === 1) at += 1 // `end` is within the buffer
   return at === end
     ? `"${bytes.toString('latin1', start, end)}"`
     : JSON.stringify(bytes.toString('utf8', start, end))

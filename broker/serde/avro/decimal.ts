@@ -28,10 +28,10 @@ export function encodeDecimal(text: string, { precision, scale }: DecimalType): 
   if (whole === '' || Math.abs(exponent) > MAX_EXPONENT) return 'A decimal number is expected here.'
   const shift = scale - fraction.length + exponent
   const digits = whole + fraction
-  const kept = shift >= 0 ? digits + '0'.repeat(shift) : digits.slice(0, shift)
+  const unscaledDigits = shift >= 0 ? digits + '0'.repeat(shift) : digits.slice(0, shift)
   if (shift < 0 && /[1-9]/.test(digits.slice(shift)))
     return `The type has ${scale} digits after the decimal point.`
-  const value = BigInt(`${kept || '0'}`)
+  const value = BigInt(`${unscaledDigits || '0'}`)
   if (String(value).length > precision) return `The type has at most ${precision} digits.`
   return toBytes(sign === '-' ? -value : value)
 }

@@ -86,9 +86,9 @@ class Encoder extends AvroWriter {
 
   #writeRecord(type: RecordType, node: JsonNode): void {
     if (node.kind !== 'object') return fail(type, node)
-    const unknown = node.entries.find(({ key }) => !type.fields.some(({ name }) => name === key))
-    if (unknown !== undefined)
-      throw new PayloadError(`${type.fullName} has no field ${unknown.key}.`, unknown.value)
+    const unknownField = node.entries.find(({ key }) => !type.fields.some(({ name }) => name === key))
+    if (unknownField !== undefined)
+      throw new PayloadError(`${type.fullName} has no field ${unknownField.key}.`, unknownField.value)
     const values = new Map(node.entries.map(({ key, value }) => [key, value]))
     for (const field of type.fields) {
       const value = values.get(field.name)
@@ -100,11 +100,12 @@ class Encoder extends AvroWriter {
   }
 
   #writeUnion(type: UnionType, node: JsonNode): void {
-    const plain = findBranch(type, node)
+    const unwrappedBranch = findBranch(type, node)
     const wrapped = branchOfWrapper(type, node)
     const isWrapper =
-      wrapped !== undefined && (hasWrappers(type) || plain === undefined || !couldBe(plain, node))
-    const branch = isWrapper ? wrapped.branch : plain
+      wrapped !== undefined &&
+      (hasWrappers(type) || unwrappedBranch === undefined || !mayFitType(unwrappedBranch, node))
+    const branch = isWrapper ? wrapped.branch : unwrappedBranch
     if (branch === undefined) return fail(type, node)
     this.writeLong(type.branches.indexOf(branch))
     this.write(branch, isWrapper ? wrapped.node : node)
@@ -187,8 +188,8 @@ function integerOf(type: PrimitiveType, node: JsonNode): Int64 {
     return parseTime(node.value, type.logical) ?? fail(type, node)
   if (node.kind !== 'number' || !/^-?\d+$/.test(node.text)) return fail(type, node)
   const value = BigInt(node.text)
-  const most = type.kind === 'int' ? MAX_INT : MAX_LONG
-  if (value > most || value < -most - 1n)
+  const max = type.kind === 'int' ? MAX_INT : MAX_LONG
+  if (value > max || value < -max - 1n)
     throw new PayloadError(`The number is outside of the range of ${type.kind}.`, node)
   return toInt64(value)
 }
@@ -215,14 +216,14 @@ function findBranch(union: UnionType, node: JsonNode): AvroType | undefined {
   const candidates = union.branches.filter((branch) => (shapesOf(branch) as string[]).includes(node.kind))
   return candidates.length === 1
     ? candidates[0]
-    : (candidates.find((branch) => couldBe(branch, node)) ?? candidates[0])
+    : (candidates.find((branch) => mayFitType(branch, node)) ?? candidates[0])
 }
 
 /**
  * Returns true if the value may fit the type. Checks a record by its fields, and a scalar by its value. Does not check
  * the items of arrays and maps.
  */
-function couldBe(type: AvroType, node: JsonNode): boolean {
+function mayFitType(type: AvroType, node: JsonNode): boolean {
   if (type.kind === 'array' || type.kind === 'map' || type.kind === 'union')
     return (shapesOf(type) as string[]).includes(node.kind)
   if (type.kind === 'record') {
@@ -242,7 +243,7 @@ function couldBe(type: AvroType, node: JsonNode): boolean {
   }
 }
 
-const EXPECTED: Readonly<Record<string, string>> = {
+const EXPECTED_FORMATS: Readonly<Record<string, string>> = {
   date: 'a date such as "2026-12-24"',
   time: 'a time such as "18:30:00"',
   timestamp: 'a timestamp such as "2026-12-24T18:30:00Z"',
@@ -256,7 +257,7 @@ function fail(type: AvroType, node: JsonNode): never {
 function describe(type: AvroType): string {
   if (type.kind === 'union') return type.branches.map(describe).join(' or ')
   const logical = 'logical' in type ? type.logical : undefined
-  if (logical?.name === 'time') return EXPECTED[logical.kind] ?? type.kind
+  if (logical?.name === 'time') return EXPECTED_FORMATS[logical.kind] ?? type.kind
   if (logical !== undefined) return `a ${logical.name}`
   if (type.kind === 'fixed') return `${type.fullName} with ${type.sizeBytes} bytes`
   return 'fullName' in type ? `${type.kind} ${type.fullName}` : type.kind

@@ -30,20 +30,20 @@ interface PendingDefault {
 export type NamedTypes = Map<string, AvroType>
 
 /** @throws InvalidSchemaError. */
-export function parseAvroType(schema: JsonValue, known: NamedTypes): AvroType {
-  const parser = new Parser(known)
+export function parseAvroType(schema: JsonValue, namedTypes: NamedTypes): AvroType {
+  const parser = new Parser(namedTypes)
   const type = parser.parse(schema, { path: '', namespace: '', depth: 0 })
   parser.checkDefaults()
   return type
 }
 
 class Parser {
-  readonly #known: NamedTypes
+  readonly #namedTypes: NamedTypes
   /** Default values. They are checked after all types are complete. */
   readonly #defaults: PendingDefault[] = []
 
-  constructor(known: NamedTypes) {
-    this.#known = known
+  constructor(namedTypes: NamedTypes) {
+    this.#namedTypes = namedTypes
   }
 
   checkDefaults(): void {
@@ -74,21 +74,21 @@ class Parser {
       case undefined:
         return fail(scope.path, 'The type is missing.')
       default:
-        return withLogicalType(this.parse(type, deeper(scope, 'type')), schema)
+        return withLogicalType(this.parse(type, childScope(scope, 'type')), schema)
     }
   }
 
   #parseName(name: string, { path, namespace }: Scope): AvroType {
     if (isPrimitive(name)) return { kind: name }
-    const type = this.#known.get(toFullName(name, namespace)) ?? this.#known.get(name)
+    const type = this.#namedTypes.get(toFullName(name, namespace)) ?? this.#namedTypes.get(name)
     return type ?? fail(path, `The type ${name} is not defined.`)
   }
 
   #parseUnion(schema: readonly JsonValue[], scope: Scope): AvroType {
-    const branches = schema.map((branch, index) => this.parse(branch, deeper(scope, String(index))))
+    const branches = schema.map((branch, index) => this.parse(branch, childScope(scope, String(index))))
     const names = branches.map((branch) => ('fullName' in branch ? branch.fullName : branch.kind))
-    const twice = names.find((name, index) => names.indexOf(name) !== index)
-    if (twice !== undefined) fail(scope.path, `The union has ${twice} twice.`)
+    const duplicateName = names.find((name, index) => names.indexOf(name) !== index)
+    if (duplicateName !== undefined) fail(scope.path, `The union has ${duplicateName} twice.`)
     if (names.includes('union')) fail(scope.path, 'A union cannot contain a union.')
     return { kind: 'union', branches }
   }
@@ -96,7 +96,7 @@ class Parser {
   #parseChild(schema: JsonObject, key: 'items' | 'values', scope: Scope): AvroType {
     const child = schema[key]
     if (child === undefined) fail(scope.path, `${key === 'items' ? 'An array' : 'A map'} needs "${key}".`)
-    return this.parse(child, deeper(scope, key))
+    return this.parse(child, childScope(scope, key))
   }
 
   #parseRecord(schema: JsonObject, scope: Scope): AvroType {
@@ -104,11 +104,11 @@ class Parser {
     const fields: RecordField[] = []
     const type: AvroType = { kind: 'record', ...names, fields }
     this.#define(type, names.fullName, scope)
-    const listed = schema['fields']
-    if (!Array.isArray(listed)) fail(scope.path, `Record ${names.fullName} needs a list of fields.`)
-    const inside = { ...scope, namespace: namespaceOf(names.fullName) }
-    for (const [index, field] of listed.entries()) {
-      const place = deeper(deeper(inside, 'fields'), String(index))
+    const fieldSchemas = schema['fields']
+    if (!Array.isArray(fieldSchemas)) fail(scope.path, `Record ${names.fullName} needs a list of fields.`)
+    const recordScope = { ...scope, namespace: namespaceOf(names.fullName) }
+    for (const [index, field] of fieldSchemas.entries()) {
+      const place = childScope(childScope(recordScope, 'fields'), String(index))
       fields.push(this.#parseField(field, place))
       const { name } = fields[index] ?? { name: '' }
       if (fields.some((other, at) => at < index && other.name === name))
@@ -123,7 +123,7 @@ class Parser {
     if (typeof name !== 'string' || !NAME.test(name))
       fail(scope.path, `${JSON.stringify(name)} is not a field name.`)
     if (field['type'] === undefined) fail(scope.path, `Field ${name} needs a type.`)
-    const type = this.parse(field['type'], deeper(scope, 'type'))
+    const type = this.parse(field['type'], childScope(scope, 'type'))
     const defaultValue = field['default']
     if (defaultValue !== undefined)
       this.#defaults.push({ type, value: defaultValue, path: `${scope.path}/default` })
@@ -168,8 +168,8 @@ class Parser {
   }
 
   #define(type: AvroType, fullName: string, { path }: Scope): void {
-    if (this.#known.has(fullName)) fail(path, `The type ${fullName} is defined twice.`)
-    this.#known.set(fullName, type)
+    if (this.#namedTypes.has(fullName)) fail(path, `The type ${fullName} is defined twice.`)
+    this.#namedTypes.set(fullName, type)
   }
 
   #readNames(schema: JsonObject, scope: Scope) {
@@ -190,7 +190,7 @@ class Parser {
   }
 }
 
-function deeper({ path, namespace, depth }: Scope, step: string): Scope {
+function childScope({ path, namespace, depth }: Scope, step: string): Scope {
   return { path: `${path}/${step}`, namespace, depth: depth + 1 }
 }
 

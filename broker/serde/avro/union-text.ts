@@ -38,8 +38,8 @@ export function shapesOf(type: AvroType): readonly Shape[] {
 const wrappedUnions = new WeakMap<UnionType, boolean>()
 
 export function hasWrappers(union: UnionType): boolean {
-  const known = wrappedUnions.get(union)
-  if (known !== undefined) return known
+  const cachedResult = wrappedUnions.get(union)
+  if (cachedResult !== undefined) return cachedResult
   const shapes = union.branches.flatMap(shapesOf)
   const isWrapped = new Set(shapes).size !== shapes.length
   wrappedUnions.set(union, isWrapped)

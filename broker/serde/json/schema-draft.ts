@@ -81,8 +81,8 @@ function compiledMetaSchema(draft: SchemaDraft): ValidateFunction {
 }
 
 function ajvOf(draft: SchemaDraft): Ajv {
-  const known = ajvByDraft.get(draft)
-  if (known !== undefined) return known
+  const cachedAjv = ajvByDraft.get(draft)
+  if (cachedAjv !== undefined) return cachedAjv
   const ajv = createAjv(draft)
   ajvByDraft.set(draft, ajv)
   return ajv

@@ -25,12 +25,12 @@ interface ShownField {
 }
 
 /** A cache, because protobufjs recalculates these properties on each access, which would dominate the decoding time. */
-const knownFields = new WeakMap<protobuf.Type, readonly ShownField[] | null>()
+const fieldsByType = new WeakMap<protobuf.Type, readonly ShownField[] | null>()
 
 /** Returns null for a message with its own JSON format. */
 function fieldsOf(type: protobuf.Type): readonly ShownField[] | null {
-  const known = knownFields.get(type)
-  if (known !== undefined) return known
+  const cachedFields = fieldsByType.get(type)
+  if (cachedFields !== undefined) return cachedFields
   const fields = isWellKnown(type)
     ? null
     : type.fieldsArray.map((field) => ({
@@ -38,7 +38,7 @@ function fieldsOf(type: protobuf.Type): readonly ShownField[] | null {
         field,
         isAlwaysShown: hasDefault(field),
       }))
-  knownFields.set(type, fields)
+  fieldsByType.set(type, fields)
   return fields
 }
 

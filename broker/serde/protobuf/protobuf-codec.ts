@@ -30,8 +30,8 @@ export function openProtobufCodec({ text, references }: SchemaText, options: Cod
     decode: (bytes) =>
       asPayloadErrors(() => {
         const { type, end } = findPayloadType(file, bytes)
-        const shown = readerFile === undefined ? type : findMessage(readerFile, nameOf(type))
-        return messageText(shown, bytes.subarray(end))
+        const readerType = readerFile === undefined ? type : findMessage(readerFile, nameOf(type))
+        return messageText(readerType, bytes.subarray(end))
       }),
     ...(readerFile === undefined ? { compileField: compileFieldReader } : {}),
     encode: (json) => {
@@ -116,10 +116,10 @@ function compileMessageField(path: readonly string[]): (type: protobuf.Type, byt
         .map(({ name }) => name)
     convertedFields.set(type, names)
     const message: Readonly<Record<string, unknown>> = type.decode(bytes)
-    const used = Object.fromEntries(
+    const selectedFields = Object.fromEntries(
       names.filter((name) => Object.hasOwn(message, name)).map((name) => [name, message[name]]),
     )
-    let value = completeMessage(type, protojson.toJson(type, isWellKnown(type) ? message : used))
+    let value = completeMessage(type, protojson.toJson(type, isWellKnown(type) ? message : selectedFields))
     for (const name of path) {
       if (typeof value !== 'object' || value === null) return null
       if (!Object.prototype.propertyIsEnumerable.call(value, name)) return null // excludes the length of an array
@@ -166,8 +166,9 @@ function tryEncode(type: protobuf.Type, node: JsonNode): Uint8Array | string {
 /** protobufjs does not report the location of an invalid value. So the fields are tested one by one. */
 function findInvalidNode(type: protobuf.Type, node: JsonNode): JsonNode {
   if (node.kind !== 'object' || isWellKnown(type)) return node
-  const only = (key: string, value: JsonNode): JsonNode => ({ ...node, entries: [{ key, value }] })
-  const isInvalid = (key: string, value: JsonNode) => typeof tryEncode(type, only(key, value)) === 'string'
+  const withSingleField = (key: string, value: JsonNode): JsonNode => ({ ...node, entries: [{ key, value }] })
+  const isInvalid = (key: string, value: JsonNode) =>
+    typeof tryEncode(type, withSingleField(key, value)) === 'string'
   const invalid = node.entries.find(({ key, value }) => isInvalid(key, value))
   if (invalid === undefined) return node
   const { key, value } = invalid

@@ -23,11 +23,11 @@ export function protobufNames(messages: readonly protobuf.Type[]): readonly stri
 
 /** Returns the messages, and the messages in their fields at any depth. */
 export function messagesUsedBy(messages: readonly protobuf.Type[]): ReadonlySet<protobuf.Type> {
-  const used = new Set(messages)
-  for (const message of used)
+  const usedMessages = new Set(messages)
+  for (const message of usedMessages)
     for (const { resolvedType } of message.fieldsArray)
-      if (resolvedType instanceof protobuf.Type) used.add(resolvedType) // the outer loop also visits it
-  return used
+      if (resolvedType instanceof protobuf.Type) usedMessages.add(resolvedType) // the outer loop also visits it
+  return usedMessages
 }
 
 export function isExtension({ name, declaringField }: protobuf.Field): boolean {

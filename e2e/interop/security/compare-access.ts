@@ -19,7 +19,7 @@ export const USER = { username: 'billing', password: 'billing-secret' } as const
 
 /** The addresses for a super user, and for `USER`. */
 interface Listeners {
-  readonly open: string
+  readonly plaintextBootstrap: string
   readonly sasl: string
 }
 
@@ -75,8 +75,8 @@ const TEMPORARY_ERRORS: ReadonlySet<string> = new Set(
 const MAX_ATTEMPTS = 100
 
 /** DeleteTopics and DeleteGroups come last, because the other requests need the topic and the group. */
-const deletes = ({ key }: Request) => Number(key === 20 || key === 42)
-const REQUESTS = [...ROWS, ...OTHER_REQUESTS].toSorted((a, b) => deletes(a) - deletes(b))
+const deletionOrder = ({ key }: Request) => Number(key === 20 || key === 42)
+const REQUESTS = [...ROWS, ...OTHER_REQUESTS].toSorted((a, b) => deletionOrder(a) - deletionOrder(b))
 
 const RESPONSE_TIMEOUT_MS = 15_000
 const POLL_INTERVAL_MS = 20
@@ -88,20 +88,20 @@ export async function compareAccess(
   authority: string,
 ): Promise<readonly string[]> {
   const [ours, theirs] = await Promise.all([responsesOf(loupe, authority), responsesOf(kafka, authority)])
-  const covered = new Set([...SKIPPED_KEYS, ...REQUESTS.map(({ key }) => key)])
+  const coveredKeys = new Set([...SKIPPED_KEYS, ...REQUESTS.map(({ key }) => key)])
   expectEqual(
     'APIs without a request',
-    [...brokerTable.keys()].filter((key) => !covered.has(key)),
+    [...brokerTable.keys()].filter((key) => !coveredKeys.has(key)),
     [],
   )
   const fields = [...new Set([...ours.keys(), ...theirs.keys()])]
-  const different = fields.filter((field) => ours.get(field) !== theirs.get(field))
+  const differentFields = fields.filter((field) => ours.get(field) !== theirs.get(field))
   process.stdout.write(
-    `${REQUESTS.length} requests, ${fields.length} fields, ${different.length} different\n`,
+    `${REQUESTS.length} requests, ${fields.length} fields, ${differentFields.length} different\n`,
   )
   for (const [pattern, reason] of KNOWN_DIFFERENCES)
-    process.stdout.write(`  ${different.filter((field) => pattern.test(field)).length}: ${reason}\n`)
-  return different
+    process.stdout.write(`  ${differentFields.filter((field) => pattern.test(field)).length}: ${reason}\n`)
+  return differentFields
     .filter((field) => !KNOWN_DIFFERENCES.some(([pattern]) => pattern.test(field)))
     .map((field) => `${field}: Loupe ${ours.get(field)}, Kafka ${theirs.get(field)}`)
 }
@@ -112,8 +112,15 @@ export async function addUser({ admin }: KafkaClient): Promise<void> {
     await admin.setScramPassword({ user: USER.username, password: USER.password, mechanism })
 }
 
-async function responsesOf({ open, sasl }: Listeners, trusted: string): Promise<ReadonlyMap<string, string>> {
-  const client = new KafkaClient({ bootstrapServers: [open], clientId: 'interop', runtime: systemRuntime })
+async function responsesOf(
+  { plaintextBootstrap, sasl }: Listeners,
+  trusted: string,
+): Promise<ReadonlyMap<string, string>> {
+  const client = new KafkaClient({
+    bootstrapServers: [plaintextBootstrap],
+    clientId: 'interop',
+    runtime: systemRuntime,
+  })
   const { admin } = client
   const allow = async (permissions: Row['needs']) => {
     await admin.deleteAcls(await admin.describeAcls())

@@ -13,7 +13,7 @@ import type { Program, Run } from '../program.ts'
 import { addUser, compareAccess, USER } from './compare-access.ts'
 import { startRealm } from './kerberos-realm.ts'
 
-const MODULES = 'org.apache.kafka.common.security'
+const SECURITY_PACKAGE = 'org.apache.kafka.common.security'
 /** The test sets up both clusters over PLAINTEXT, so ANONYMOUS is a super user. */
 const CONFIGS = { 'super.users': 'User:ANONYMOUS', 'delegation.token.secret.key': 'interop' }
 
@@ -33,7 +33,7 @@ export const securedKafkaPrograms: readonly Program[] = [
     checks:
       'with one broker: allowed and denied requests have the same responses in Loupe and Apache Kafka, except the listed differences',
     run: withClusters(async (_, { loupe, kafka }) => {
-      const listeners = { open: loupe.listeners['OPEN'] ?? '', sasl: loupe.bootstrap }
+      const listeners = { plaintextBootstrap: loupe.listeners['OPEN'] ?? '', sasl: loupe.bootstrap }
       const differences = await compareAccess(listeners, kafka, loupe.client?.authority ?? '')
       for (const difference of differences) process.stderr.write(`${difference}\n`)
       if (differences.length > 0) throw new CheckFailure(`${differences.length} fields differ`)
@@ -75,12 +75,12 @@ async function startSecuredKafka(run: Run, folder: string) {
   const kerberos = await startRealm(run)
   const logins = {
     ...(kerberos === null ? {} : { GSSAPI: kerberos }),
-    PLAIN: `${MODULES}.plain.PlainLoginModule required user_${USER.username}="${USER.password}"`,
-    'SCRAM-SHA-256': `${MODULES}.scram.ScramLoginModule required`,
-    'SCRAM-SHA-512': `${MODULES}.scram.ScramLoginModule required`,
-    OAUTHBEARER: `${MODULES}.oauthbearer.OAuthBearerLoginModule required unsecuredLoginStringClaim_sub="broker"`,
+    PLAIN: `${SECURITY_PACKAGE}.plain.PlainLoginModule required user_${USER.username}="${USER.password}"`,
+    'SCRAM-SHA-256': `${SECURITY_PACKAGE}.scram.ScramLoginModule required`,
+    'SCRAM-SHA-512': `${SECURITY_PACKAGE}.scram.ScramLoginModule required`,
+    OAUTHBEARER: `${SECURITY_PACKAGE}.oauthbearer.OAuthBearerLoginModule required unsecuredLoginStringClaim_sub="broker"`,
   }
-  const open = await startApacheKafka({ ...run, brokers: 1 }, (config) => ({
+  const plaintextBootstrap = await startApacheKafka({ ...run, brokers: 1 }, (config) => ({
     ...config,
     ...CONFIGS,
     listeners: `${config['listeners']},SASL_SSL://${sasl},SSL://${ssl}`,
@@ -101,11 +101,11 @@ async function startSecuredKafka(run: Run, folder: string) {
     'ssl.truststore.type': 'PEM',
     'ssl.truststore.location': path.join(folder, 'ca.pem'),
   }))
-  return { open, sasl, ssl, hasKerberos: kerberos !== null }
+  return { plaintextBootstrap, sasl, ssl, hasKerberos: kerberos !== null }
 }
 
 async function testConnections(run: Run, { kafka, folder }: Clusters): Promise<void> {
-  await withLoupeClient({ ...run, bootstrap: kafka.open }, async (client) => {
+  await withLoupeClient({ ...run, bootstrap: kafka.plaintextBootstrap }, async (client) => {
     await addUser(client)
     await client.admin.createAcls(
       [`User:${USER.username}`, 'User:CN=admin'].map((principal) =>
@@ -131,7 +131,7 @@ async function testConnections(run: Run, { kafka, folder }: Clusters): Promise<v
       ...lines,
     ].join('\n')
   const login = (module: string) =>
-    `sasl.jaas.config=${MODULES}.${module} required username="${USER.username}" password="${USER.password}";`
+    `sasl.jaas.config=${SECURITY_PACKAGE}.${module} required username="${USER.username}" password="${USER.password}";`
   const properties = {
     PLAIN: sasl('PLAIN', login('plain.PlainLoginModule')),
     'SCRAM-SHA-256': sasl('SCRAM-SHA-256', login('scram.ScramLoginModule')),
@@ -139,7 +139,7 @@ async function testConnections(run: Run, { kafka, folder }: Clusters): Promise<v
     OAUTHBEARER: sasl(
       'OAUTHBEARER',
       `sasl.oauthbearer.token.endpoint.url=http://127.0.0.1:${port}`,
-      `sasl.jaas.config=${MODULES}.oauthbearer.OAuthBearerLoginModule required clientId="app" clientSecret="secret" extension_pool="one";`,
+      `sasl.jaas.config=${SECURITY_PACKAGE}.oauthbearer.OAuthBearerLoginModule required clientId="app" clientSecret="secret" extension_pool="one";`,
     ),
     'mutual TLS': [
       `bootstrap.servers=${kafka.ssl}`,

@@ -28,22 +28,22 @@ export function findReadProblems(reader: AvroType, writer: AvroType): readonly I
 
 class Comparison {
   /** The reader and writer type pairs that are being compared. Prevents endless recursion in recursive types. */
-  readonly #open = new Map<AvroType, Set<AvroType>>()
+  readonly #pairsInProgress = new Map<AvroType, Set<AvroType>>()
   /** Pairs without differences. A type that occurs many times is compared once. */
   readonly #compatible = new Map<AvroType, Set<AvroType>>()
 
   compare(reader: AvroType, writer: AvroType, path: string): readonly Incompatibility[] {
-    const open = this.#open.get(reader) ?? new Set()
+    const writersInProgress = this.#pairsInProgress.get(reader) ?? new Set()
     const compatible = this.#compatible.get(reader) ?? new Set()
-    if (open.has(writer) || compatible.has(writer)) return []
-    this.#open.set(reader, open.add(writer))
-    const problems = this.#compareOpen(reader, writer, path)
-    open.delete(writer)
+    if (writersInProgress.has(writer) || compatible.has(writer)) return []
+    this.#pairsInProgress.set(reader, writersInProgress.add(writer))
+    const problems = this.#compareTypes(reader, writer, path)
+    writersInProgress.delete(writer)
     if (problems.length === 0) this.#compatible.set(reader, compatible.add(writer))
     return problems
   }
 
-  #compareOpen(reader: AvroType, writer: AvroType, path: string): readonly Incompatibility[] {
+  #compareTypes(reader: AvroType, writer: AvroType, path: string): readonly Incompatibility[] {
     if (writer.kind === 'union') return this.#compareBranches(reader, writer.branches, path)
     if (reader.kind === 'union') {
       const isReadable = reader.branches.some((branch) => this.compare(branch, writer, path).length === 0)
@@ -80,8 +80,8 @@ class Comparison {
   #compareFields(reader: RecordType, writer: RecordType, path: string): readonly Incompatibility[] {
     return reader.fields.flatMap((field, index): readonly Incompatibility[] => {
       const place = `${path}/fields/${index}`
-      const written = findWritten(writer, field)
-      if (written !== undefined) return this.compare(field.type, written.type, `${place}/type`)
+      const writerField = findWriterField(writer, field)
+      if (writerField !== undefined) return this.compare(field.type, writerField.type, `${place}/type`)
       if (field.defaultValue !== undefined) return []
       const message = `The field ${field.name} has no default, and the data does not contain it.`
       return [{ type: 'READER_FIELD_MISSING_DEFAULT_VALUE', path: place, message }]
@@ -90,7 +90,7 @@ class Comparison {
 }
 
 /** The writer's field with the same name, or with an alias of the reader's field. */
-function findWritten({ fields }: RecordType, { name, aliases }: RecordField): RecordField | undefined {
+function findWriterField({ fields }: RecordType, { name, aliases }: RecordField): RecordField | undefined {
   return fields.find((field) => field.name === name) ?? fields.find((field) => aliases.includes(field.name))
 }
 

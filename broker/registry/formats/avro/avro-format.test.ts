@@ -31,7 +31,7 @@ const array = (items: Schema): Schema => ({ type: 'array', items })
 const map = (values: Schema): Schema => ({ type: 'map', values })
 
 /** "Schema Resolution" of the Avro specification: the types that a reader's type accepts besides itself. */
-const ACCEPTED: Readonly<Record<Primitive, readonly Primitive[]>> = {
+const PROMOTABLE_TYPES: Readonly<Record<Primitive, readonly Primitive[]>> = {
   null: [],
   boolean: [],
   int: [],
@@ -45,13 +45,13 @@ const ACCEPTED: Readonly<Record<Primitive, readonly Primitive[]>> = {
 const PROMOTIONS: readonly Pair[] = PRIMITIVES.flatMap((old) =>
   PRIMITIVES.map((next): Pair => {
     const reads = (reader: Primitive, writer: Primitive) =>
-      reader === writer || ACCEPTED[reader].includes(writer) ? 'ok' : 'TYPE_MISMATCH'
+      reader === writer || PROMOTABLE_TYPES[reader].includes(writer) ? 'ok' : 'TYPE_MISMATCH'
     return ['promotion of primitive types', old, next, `${reads(next, old)} | ${reads(old, next)}`]
   }),
 )
 
 /** The same rules hold for the type of every item, value and field. */
-const NESTED: readonly Pair[] = PROMOTIONS.flatMap(([, old, next, expected]): Pair[] => [
+const NESTED_PAIRS: readonly Pair[] = PROMOTIONS.flatMap(([, old, next, expected]): Pair[] => [
   ['arrays match if their item types match', array(old), array(next), expected],
   ['maps match if their value types match', map(old), map(next), expected],
   [
@@ -65,7 +65,7 @@ const NESTED: readonly Pair[] = PROMOTIONS.flatMap(([, old, next, expected]): Pa
 const REMOVED = 'ok | READER_FIELD_MISSING_DEFAULT_VALUE'
 const ADDED = 'READER_FIELD_MISSING_DEFAULT_VALUE | ok'
 
-const OTHERS: readonly Pair[] = [
+const OTHER_PAIRS: readonly Pair[] = [
   ...PRIMITIVES.filter((type) => type !== 'null').flatMap((type): Pair[] => [
     ['a union reads the types of its branches', type, ['null', type], 'ok | TYPE_MISMATCH'],
     ['a union must have all branches of the writer', ['null', type], ['null'], 'MISSING_UNION_BRANCH | ok'],
@@ -144,9 +144,12 @@ const OTHERS: readonly Pair[] = [
 ]
 
 describe('the compatibility of Avro schemas', () => {
-  it.each([...PROMOTIONS, ...NESTED, ...OTHERS])('%s: %j -> %j is %s', (_rule, old, next, expected) => {
-    expect(verdict(old, next)).toBe(expected)
-  })
+  it.each([...PROMOTIONS, ...NESTED_PAIRS, ...OTHER_PAIRS])(
+    '%s: %j -> %j is %s',
+    (_rule, old, next, expected) => {
+      expect(verdict(old, next)).toBe(expected)
+    },
+  )
 
   it('reports the location and the reason', () => {
     const old = record([field(record([], { name: 'Inner' }))])

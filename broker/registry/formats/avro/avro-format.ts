@@ -14,12 +14,12 @@ export interface AvroSchema extends ParsedSchema {
 export const avroFormat: SchemaFormat<AvroSchema> = {
   type: 'AVRO',
   parse: (text, references) => {
-    const known: NamedTypes = new Map()
-    for (const reference of references) parseAvroType(parseExactJson(reference.text), known)
+    const namedTypes: NamedTypes = new Map()
+    for (const reference of references) parseAvroType(parseExactJson(reference.text), namedTypes)
     // The name of a primitive type is valid without quotes.
     const json = /^[a-z]+$/.test(text.trim()) ? JSON.stringify(text.trim()) : text
     const schema = parseExactJson(json)
-    const root = parseAvroType(schema, known)
+    const root = parseAvroType(schema, namedTypes)
     const stored = compactJson(json)
     return {
       text: stored,

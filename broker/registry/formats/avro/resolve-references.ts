@@ -9,7 +9,7 @@ export function resolveReferences(schema: string, references: readonly Reference
   for (const { text } of references)
     for (const { role, fullName, node } of avroOutline(parseJsonNode(text)))
       if (role !== 'use' && role !== 'field') definitions.set(fullName, withNamespace(text, node, fullName))
-  const defined = new Set<string>()
+  const definedNames = new Set<string>()
   const resolve = (text: string): string => {
     const edits: TextEdit[] = []
     for (const { role, fullName, node } of avroOutline(parseJsonNode(text))) {
@@ -17,13 +17,13 @@ export function resolveReferences(schema: string, references: readonly Reference
       if (role === 'field' || start < (edits.at(-1)?.end ?? 0)) continue
       if (role === 'use') {
         // A short name can also refer to a type without a namespace.
-        const isKnown = defined.has(fullName) || definitions.has(fullName)
+        const isKnown = definedNames.has(fullName) || definitions.has(fullName)
         const name = isKnown || node.kind !== 'string' ? fullName : node.value
         const definition = definitions.get(name)
-        if (definition !== undefined && !defined.has(name))
+        if (definition !== undefined && !definedNames.has(name))
           edits.push({ start, end, text: resolve(definition) })
-      } else if (defined.has(fullName)) edits.push({ start, end, text: JSON.stringify(fullName) })
-      else defined.add(fullName)
+      } else if (definedNames.has(fullName)) edits.push({ start, end, text: JSON.stringify(fullName) })
+      else definedNames.add(fullName)
     }
     return applyEdits(text, edits)
   }

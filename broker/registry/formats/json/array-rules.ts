@@ -88,10 +88,10 @@ function compareRemovedItem(context: RuleContext, { item, index, path }: PrefixI
   if (remainder !== null) {
     context.include(item, remainder)
     if (context.accepts(item, remainder)) return
-    const message = `The schema of item ${index} is removed, and the schema of further items does not accept its values.`
+    const message = `The schema of item ${index} is removed, and the schema of additional items does not accept its values.`
     context.report('ITEM_REMOVED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)
   } else if (item.shape.kind !== 'never') {
-    const message = `The schema of item ${index} is removed, and the new schema does not allow further items.`
+    const message = `The schema of item ${index} is removed, and the new schema does not allow additional items.`
     context.report('ITEM_REMOVED_FROM_CLOSED_CONTENT_MODEL', path, message)
   }
 }

@@ -29,10 +29,10 @@ export class CompatibilityVerdicts {
   readonly #pairs = new Map<SchemaNode, Map<SchemaNode, SchemaPair>>()
   #pairCount = 0
   /** Pairs that the rules have not compared yet. */
-  readonly #unknown: SchemaPair[] = []
-  /** Pairs with a dependency that is no longer compatible. They wait until all pairs in `#ready` have a verdict. */
-  #outdated: SchemaPair[] = []
-  #ready: SchemaPair[] = []
+  readonly #uncomparedPairs: SchemaPair[] = []
+  /** Pairs with a dependency that is no longer compatible. They wait until all pairs in `#readyPairs` have a verdict. */
+  #outdatedPairs: SchemaPair[] = []
+  #readyPairs: SchemaPair[] = []
   readonly #representatives = new Map<SchemaNode, SchemaNode>()
   readonly #unions = new Map<string, SchemaNode>()
   readonly #numbers = new Map<SchemaNode, number>()
@@ -55,13 +55,13 @@ export class CompatibilityVerdicts {
   }
 
   #nextPair(): SchemaPair | undefined {
-    const unknown = this.#unknown.pop()
-    if (unknown !== undefined) return unknown
-    if (this.#ready.length === 0) {
-      this.#ready = this.#outdated.toReversed()
-      this.#outdated = []
+    const uncomparedPair = this.#uncomparedPairs.pop()
+    if (uncomparedPair !== undefined) return uncomparedPair
+    if (this.#readyPairs.length === 0) {
+      this.#readyPairs = this.#outdatedPairs.toReversed()
+      this.#outdatedPairs = []
     }
-    const pair = this.#ready.pop()
+    const pair = this.#readyPairs.pop()
     if (pair !== undefined) pair.isOutdated = false
     return pair
   }
@@ -92,7 +92,7 @@ export class CompatibilityVerdicts {
     for (const dependent of pair.dependents) {
       if (dependent.isOutdated || !dependent.isCompatible) continue
       dependent.isOutdated = true
-      this.#outdated.push(dependent)
+      this.#outdatedPairs.push(dependent)
     }
     pair.dependents.clear()
   }
@@ -101,8 +101,8 @@ export class CompatibilityVerdicts {
     const [from, to] = [this.#representativeOf(previous), this.#representativeOf(next)]
     const pairsOfPrevious = this.#pairs.get(from) ?? new Map<SchemaNode, SchemaPair>()
     this.#pairs.set(from, pairsOfPrevious)
-    const known = pairsOfPrevious.get(to)
-    if (known !== undefined) return known
+    const existingPair = pairsOfPrevious.get(to)
+    if (existingPair !== undefined) return existingPair
     const pair: SchemaPair = {
       previous: from,
       next: to,
@@ -112,7 +112,7 @@ export class CompatibilityVerdicts {
     }
     pairsOfPrevious.set(to, pair)
     this.#pairCount++
-    this.#unknown.push(pair)
+    this.#uncomparedPairs.push(pair)
     return pair
   }
 
@@ -123,8 +123,8 @@ export class CompatibilityVerdicts {
   #representativeOf(node: SchemaNode): SchemaNode {
     const target = targetOf(node)
     if (target.shape.kind !== 'combined') return target
-    const known = this.#representatives.get(target)
-    if (known !== undefined) return known
+    const cachedNode = this.#representatives.get(target)
+    if (cachedNode !== undefined) return cachedNode
     const { criterion, members } = target.shape
     const key = `${criterion} ${members.map((member) => this.#numberOf(targetOf(member))).join()}`
     const representative = this.#unions.get(key) ?? target

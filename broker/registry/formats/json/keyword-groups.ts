@@ -20,7 +20,7 @@ const NUMBER = ['minimum', 'maximum', 'exclusiveMinimum', 'exclusiveMaximum', 'm
 const STRING = ['minLength', 'maxLength', 'pattern']
 
 /** As in Confluent's registry, `format` makes a schema a string before draft 2019-09, even with `"type": "integer"`. */
-const EARLIER_GROUPS: KeywordGroups = {
+const LEGACY_GROUPS: KeywordGroups = {
   array: ARRAY,
   object: [...OBJECT, 'propertyNames', 'dependencies'],
   number: NUMBER,
@@ -72,5 +72,5 @@ export function keywordsOfGroup(schema: JsonObject, group: KeywordGroup, draft: 
 }
 
 function groupsOf(draft: SchemaDraft): KeywordGroups {
-  return isModernDraft(draft) ? MODERN_GROUPS : EARLIER_GROUPS
+  return isModernDraft(draft) ? MODERN_GROUPS : LEGACY_GROUPS
 }

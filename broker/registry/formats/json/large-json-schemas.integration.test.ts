@@ -21,7 +21,7 @@ function wideObject(last: object) {
 }
 
 /** Definitions that refer to each other in a cycle. The last one has a property with the type `last`. */
-function circle(count: number, last: object) {
+function referenceCycle(count: number, last: object) {
   const definitions = membersOf(count, (index) => {
     const next = { $ref: `#/definitions/d${(index + 1) % count}` }
     return [`d${index}`, { properties: { next, value: index === count - 1 ? last : TEXT } }]
@@ -66,8 +66,8 @@ describe('a large JSON Schema', () => {
     ['properties', wideObject(TEXT), wideObject(NUMBER), 'TYPE_CHANGED', '/properties/property14999'],
     [
       'definitions',
-      circle(10_000, TEXT),
-      circle(10_000, NUMBER),
+      referenceCycle(10_000, TEXT),
+      referenceCycle(10_000, NUMBER),
       'TYPE_CHANGED',
       '/definitions/d9999/properties/value',
     ],
@@ -95,7 +95,7 @@ describe('a large JSON Schema', () => {
 
   it('is incompatible when it has too many subschema pairs', () => {
     // The cycle lengths are coprime, so each definition is compared with every definition in the other cycle.
-    const [previous, next] = [parse(circle(997, TEXT)), parse(circle(1000, TEXT))]
+    const [previous, next] = [parse(referenceCycle(997, TEXT)), parse(referenceCycle(1000, TEXT))]
     expect(jsonSchemaFormat.findIncompatibilities(previous, next)).toMatchObject([
       { message: expect.stringContaining('too complex') },
     ])

@@ -15,15 +15,15 @@ export function maximumMatching<Member>(
 ): number {
   const ownerByNext = new Map<string, string>()
   for (const [text, member] of previous) {
-    const same = next.get(text)
-    if (same !== undefined && accepts(member, same)) ownerByNext.set(text, text)
+    const identicalMember = next.get(text)
+    if (identicalMember !== undefined && accepts(member, identicalMember)) ownerByNext.set(text, text)
   }
   if (previous.size * next.size > MAX_MEMBER_PAIRS) return ownerByNext.size
 
   const candidates = new Map<string, readonly string[]>()
   const candidatesOf = (text: string, member: Member): readonly string[] => {
-    const known = candidates.get(text)
-    if (known !== undefined) return known
+    const cachedCandidates = candidates.get(text)
+    if (cachedCandidates !== undefined) return cachedCandidates
     const found = [...next].filter(([, candidate]) => accepts(member, candidate)).map(([name]) => name)
     candidates.set(text, found)
     return found

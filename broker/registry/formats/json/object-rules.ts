@@ -96,10 +96,10 @@ function compareRemovedProperty(
   if (remainder !== null) {
     context.include(schema, remainder)
     if (context.accepts(schema, remainder)) return
-    const message = `The property ${name} is removed, and the schema of further properties does not accept its values.`
+    const message = `The property ${name} is removed, and the schema of additional properties does not accept its values.`
     context.report('PROPERTY_REMOVED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL', path, message)
   } else if (schema.shape.kind !== 'never') {
-    const message = `The property ${name} is removed, and the new schema does not allow further properties.`
+    const message = `The property ${name} is removed, and the new schema does not allow additional properties.`
     context.report('PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL', path, message)
   }
 }
@@ -117,7 +117,7 @@ function compareAddedProperty(
         : 'REQUIRED_PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL'
       : 'OPTIONAL_PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL'
     const reason =
-      'The old schema allows further properties, so existing data can have another value under this name.'
+      'The old schema allows additional properties, so existing data can have another value under this name.'
     context.report(type, path, `The property ${name} is new. ${reason}`)
     return
   }

@@ -27,9 +27,13 @@ export function compareAdditional(
   { previous, next, path }: Change<SchemaNode | boolean>,
 ): void {
   if (next === false && previous !== false) {
-    context.report(rule.removed, path, 'The new schema does not allow further values.')
+    context.report(rule.removed, path, 'The new schema does not allow additional values.')
   } else if (typeof next === 'object' && previous === true) {
-    context.report(rule.narrowed, path, 'The new schema limits the further values, which had no limits.')
+    context.report(
+      rule.narrowed,
+      path,
+      'The new schema restricts additional values, which were unrestricted.',
+    )
   } else if (typeof next === 'object' && typeof previous === 'object') {
     context.include(previous, next)
   }
@@ -45,7 +49,11 @@ export function compareUnevaluated(
   if (next.shape.kind === 'never') {
     context.report(rule.removed, path, 'The new schema does not allow unevaluated values.')
   } else if (previous === null || (previous.shape.kind === 'any' && next.shape.kind !== 'any')) {
-    context.report(rule.narrowed, path, 'The new schema limits the unevaluated values, which had no limits.')
+    context.report(
+      rule.narrowed,
+      path,
+      'The new schema restricts unevaluated values, which were unrestricted.',
+    )
   } else {
     context.include(previous, next)
   }

@@ -35,6 +35,6 @@ export function compareNodes(
 
 function tooComplex({ place }: SchemaNode): Incompatibility {
   const limit = MAX_PAIRS.toLocaleString('en')
-  const message = `The schemas are too complex to compare: they have more than ${limit} pairs of parts.`
+  const message = `The schemas are too complex to compare: they have more than ${limit} subschema pairs.`
   return { type: 'COMBINED_TYPE_SUBSCHEMAS_CHANGED', path: place, message }
 }

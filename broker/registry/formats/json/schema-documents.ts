@@ -34,7 +34,7 @@ export class SchemaDocuments {
   /** The documents by URI. Scanning a document adds its subschemas that have an `$id` or an anchor. */
   readonly #locationByUri = new Map<string, SchemaLocation>()
   /** Documents not yet scanned for `$id` and anchors. Most have none, so `resolve` scans them only on demand. */
-  readonly #unsearched: SchemaDocument[] = []
+  readonly #unscannedDocuments: SchemaDocument[] = []
 
   constructor(json: JsonValue, references: readonly ReferencedSchema[]) {
     const document = this.#open({ json, draft: draftOf(json), placePrefix: '', base: DEFAULT_BASE })
@@ -54,7 +54,7 @@ export class SchemaDocuments {
     if (target === undefined || !(isJsonObject(target.json) || typeof target.json === 'boolean')) {
       const place = from.place || 'The schema'
       throw new InvalidSchemaError(
-        `${place} refers to ${reference}, but neither the schema nor its references have it.`,
+        `${place} refers to ${reference}, but neither the schema nor its references define it.`,
       )
     }
     return target
@@ -74,21 +74,21 @@ export class SchemaDocuments {
   }
 
   #findDocument(uri: string, from: SchemaLocation): SchemaLocation | undefined {
-    const named = this.#documentByName.get(uri)
-    if (named !== undefined) return locationOf(named)
+    const namedDocument = this.#documentByName.get(uri)
+    if (namedDocument !== undefined) return locationOf(namedDocument)
     const absolute = absoluteUri(uri, from.base)
-    const known = this.#findIdentified(absolute)
-    const metaSchema = known === undefined ? metaSchemaOf(absolute) : undefined
-    if (metaSchema === undefined) return known
+    const identifiedSchema = this.#findIdentified(absolute)
+    const metaSchema = identifiedSchema === undefined ? metaSchemaOf(absolute) : undefined
+    if (metaSchema === undefined) return identifiedSchema
     // A meta-schema is a JSON document.
     const json = metaSchema as JsonObject
     return locationOf(this.#open({ json, draft: draftOf(json), placePrefix: `${uri}#`, base: absolute }))
   }
 
   #findIdentified(uri: string): SchemaLocation | undefined {
-    const known = this.#locationByUri.get(uri)
-    if (known !== undefined) return known
-    for (const document of this.#unsearched.splice(0)) this.#registerIdentifiers(document)
+    const identifiedSchema = this.#locationByUri.get(uri)
+    if (identifiedSchema !== undefined) return identifiedSchema
+    for (const document of this.#unscannedDocuments.splice(0)) this.#registerIdentifiers(document)
     return this.#locationByUri.get(uri)
   }
 
@@ -96,7 +96,7 @@ export class SchemaDocuments {
     const document = { ...source, base: baseOf(source.json, source.base, source.draft) }
     this.#locationByUri.set(source.base, locationOf(document))
     this.#locationByUri.set(document.base, locationOf(document))
-    this.#unsearched.push(document)
+    this.#unscannedDocuments.push(document)
     return document
   }
 

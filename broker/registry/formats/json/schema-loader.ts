@@ -44,8 +44,8 @@ export class SchemaLoader {
   readonly #nodeAt = (location: SchemaLocation): SchemaNode => {
     const { json, place } = location
     if (!isJsonObject(json)) return partOf(place, {}, { kind: json === false ? 'never' : 'any' })
-    const known = this.#nodes.get(json)
-    if (known !== undefined) return known
+    const cachedNode = this.#nodes.get(json)
+    if (cachedNode !== undefined) return cachedNode
     const node: MutableNode = { place, keywords: json, hasDefault: false, shape: PENDING_SHAPE }
     this.#nodes.set(json, node)
     this.#pending.push({ node, location })

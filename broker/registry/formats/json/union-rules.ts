@@ -59,8 +59,8 @@ function isCriterionNarrowed(before: CombinedShape, after: CombinedShape): boole
 
 /** Returns the distinct members, keyed by their JSON text. */
 function distinctMembers(shape: CombinedShape): ReadonlyMap<string, SchemaNode> {
-  const known = distinctMembersByShape.get(shape)
-  if (known !== undefined) return known
+  const cachedMembers = distinctMembersByShape.get(shape)
+  if (cachedMembers !== undefined) return cachedMembers
   const members = new Map(
     membersOf(shape).map((member) => [`${member.shape.kind} ${sortedJson(member.keywords)}`, member]),
   )

@@ -46,8 +46,9 @@ export function compareEnums(
   const removed = [...previous].filter((value) => !next.has(value))
   if (removed.length === 0) return
   const type = [...next].every((value) => previous.has(value)) ? 'ENUM_ARRAY_NARROWED' : 'ENUM_ARRAY_CHANGED'
-  const further = removed.length > MAX_NAMED_VALUES ? ` and ${removed.length - MAX_NAMED_VALUES} more` : ''
-  const values = `${removed.slice(0, MAX_NAMED_VALUES).join(', ')}${further}`
+  const overflowText =
+    removed.length > MAX_NAMED_VALUES ? ` and ${removed.length - MAX_NAMED_VALUES} more` : ''
+  const values = `${removed.slice(0, MAX_NAMED_VALUES).join(', ')}${overflowText}`
   context.report(type, place, `The new schema does not allow ${values}.`)
 }
 

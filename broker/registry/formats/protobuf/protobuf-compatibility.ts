@@ -78,9 +78,9 @@ class Comparison {
       const place = `${path}/${field.id}`
       return after === undefined ? findRemoval(field, fields, place) : this.#compareField(field, after, place)
     })
-    const known = new Set(previous.fieldsArray.map(({ id }) => id))
+    const previousFieldIds = new Set(previous.fieldsArray.map(({ id }) => id))
     const added = next.fieldsArray
-      .filter(({ id, required }) => required && !known.has(id))
+      .filter(({ id, required }) => required && !previousFieldIds.has(id))
       .map(({ id, name }) =>
         difference(
           'REQUIRED_FIELD_ADDED',
@@ -177,12 +177,12 @@ function compareOneofs(
 ): readonly Incompatibility[] {
   const before = new Map(previous.fieldsArray.map((field) => [field.id, field]))
   return next.oneofsArray.flatMap((oneof) => {
-    const known = oneof.fieldsArray.flatMap(({ id }) => before.get(id) ?? [])
-    const moved = known.filter((field) => oneofOf(field) === null)
-    const origins = new Set(known.map((field) => oneofOf(field)?.name ?? field.id))
+    const previousFields = oneof.fieldsArray.flatMap(({ id }) => before.get(id) ?? [])
+    const moved = previousFields.filter((field) => oneofOf(field) === null)
+    const origins = new Set(previousFields.map((field) => oneofOf(field)?.name ?? field.id))
     if (origins.size <= 1) return []
     const type = moved.length > 1 ? 'MULTIPLE_FIELDS_MOVED_TO_ONEOF' : 'FIELD_MOVED_TO_EXISTING_ONEOF'
-    const names = known.map(({ name }) => name).join(', ')
+    const names = previousFields.map(({ name }) => name).join(', ')
     return [
       difference(
         type,
@@ -218,7 +218,7 @@ function compareEncodings(
     !(previous instanceof protobuf.MapField && next instanceof protobuf.MapField) ||
     ENCODING[previous.keyType] === ENCODING[next.keyType]
   if (hasSameKeys && encodingOf(previous) === encodingOf(next)) return []
-  const message = `The type of ${next.name} was changed from ${previous.type} to ${next.type}, which has another encoding.`
+  const message = `The type of ${next.name} was changed from ${previous.type} to ${next.type}, which has a different encoding.`
   return [difference('FIELD_SCALAR_KIND_CHANGED', path, message)]
 }
 

@@ -28,7 +28,7 @@ const GROUPS = [
 ] as const
 const SCALARS = GROUPS.flat()
 
-const CHANGED = 'FIELD_SCALAR_KIND_CHANGED | FIELD_SCALAR_KIND_CHANGED'
+const KIND_CHANGED = 'FIELD_SCALAR_KIND_CHANGED | FIELD_SCALAR_KIND_CHANGED'
 
 const TYPE_CHANGES: readonly Pair[] = SCALARS.flatMap((old) =>
   SCALARS.map((next): Pair => {
@@ -39,7 +39,7 @@ const TYPE_CHANGES: readonly Pair[] = SCALARS.flatMap((old) =>
       'a field can change to a type with the same encoding',
       message(`${old} f = 1;`),
       message(`${next} f = 1;`),
-      isSame ? 'ok | ok' : CHANGED,
+      isSame ? 'ok | ok' : KIND_CHANGED,
     ]
   }),
 )
@@ -78,13 +78,13 @@ const KINDS: readonly Pair[] = SCALARS.flatMap((type): Pair[] => [
     'a map can change the type of its values like a field',
     message('map<string, int32> f = 1;'),
     message(`map<string, ${type}> f = 1;`),
-    GROUPS[0].some((other) => other === type) ? 'ok | ok' : CHANGED,
+    GROUPS[0].some((other) => other === type) ? 'ok | ok' : KIND_CHANGED,
   ],
 ])
 
 const ONEOF = 'oneof x { int32 a = 1; string b = 2; }'
 
-const OTHERS: readonly Pair[] = [
+const OTHER_PAIRS: readonly Pair[] = [
   [
     'the package must not change',
     file('package a;'),
@@ -101,7 +101,7 @@ const OTHERS: readonly Pair[] = [
   ['enums can be removed', file('enum E { Z = 0; }'), file(''), 'ok | ok'],
   ['constants can be added', file('enum E { Z = 0; }'), file('enum E { Z = 0; Y = 1; }'), 'ok | ok'],
   ['an enum is a number', message('E f = 1; enum E { Z = 0; }'), message('int32 f = 1;'), 'ok | ok'],
-  ['an enum is not a string', message('E f = 1; enum E { Z = 0; }'), message('string f = 1;'), CHANGED],
+  ['an enum is not a string', message('E f = 1; enum E { Z = 0; }'), message('string f = 1;'), KIND_CHANGED],
   [
     'the name of a message type must not change',
     message('A f = 1; message A {} message B {}'),
@@ -138,19 +138,19 @@ const OTHERS: readonly Pair[] = [
     'a type change inside a oneof is found',
     message(ONEOF),
     message(ONEOF.replace('int32', 'double')),
-    CHANGED,
+    KIND_CHANGED,
   ],
   [
     'nested messages are compared',
     message('message N { int32 a = 1; }'),
     message('message N { string a = 1; }'),
-    CHANGED,
+    KIND_CHANGED,
   ],
   [
     'recursive messages are compared',
     message('M next = 1; int32 a = 2;'),
     message('M next = 1; double a = 2;'),
-    CHANGED,
+    KIND_CHANGED,
   ],
   [
     'an optional field has the same encoding',
@@ -161,7 +161,7 @@ const OTHERS: readonly Pair[] = [
 ]
 
 describe('the compatibility of Protobuf schemas', () => {
-  it.each([...TYPE_CHANGES, ...KINDS, ...OTHERS])('%s: %s -> %s is %s', (_rule, old, next, expected) => {
+  it.each([...TYPE_CHANGES, ...KINDS, ...OTHER_PAIRS])('%s: %s -> %s is %s', (_rule, old, next, expected) => {
     expect(verdict(old, next)).toBe(expected)
   })
 
@@ -174,7 +174,7 @@ describe('the compatibility of Protobuf schemas', () => {
       {
         type: 'FIELD_SCALAR_KIND_CHANGED',
         path: '#/M/7',
-        message: 'The type of a was changed from int32 to string, which has another encoding.',
+        message: 'The type of a was changed from int32 to string, which has a different encoding.',
       },
     ])
   })

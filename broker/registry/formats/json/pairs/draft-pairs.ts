@@ -207,14 +207,14 @@ export const DRAFT_PAIRS: readonly SchemaPairRow[] = [
     'ITEM_REMOVED_FROM_CLOSED_CONTENT_MODEL',
   ],
   [
-    'accepts a new item that the further items cover',
+    'accepts a new item that the additional items cover',
     list({ prefixItems: [TEXT], items: NUMBER }),
     list({ prefixItems: [TEXT, NUMBER], items: NUMBER }),
     '',
     '',
   ],
   [
-    'rejects a schema of further items after prefixItems',
+    'rejects a schema of additional items after prefixItems',
     list({ prefixItems: [TEXT] }),
     list({ prefixItems: [TEXT], items: NUMBER }),
     'ADDITIONAL_ITEMS_NARROWED',

@@ -5,7 +5,7 @@ const ref = (name: string) => ({ $ref: `#/definitions/${name}` })
 const SHORT_TEXT = { type: 'string', maxLength: 5 }
 
 /** A property `a` that refers to a definition. */
-const referring = (definition: unknown, keywords = {}) =>
+const objectWithRef = (definition: unknown, keywords = {}) =>
   open({ a: ref('a') }, { definitions: { a: definition }, ...keywords })
 
 /** A category with subcategories. */
@@ -19,40 +19,40 @@ const chain = (value: unknown) => ({
 })
 
 export const REFERENCE_PAIRS: readonly SchemaPairRow[] = [
-  ['accepts the same definition', referring(TEXT), referring(TEXT), '', ''],
+  ['accepts the same definition', objectWithRef(TEXT), objectWithRef(TEXT), '', ''],
   [
     'accepts only a wider limit in a definition',
-    referring(SHORT_TEXT),
-    referring(TEXT),
+    objectWithRef(SHORT_TEXT),
+    objectWithRef(TEXT),
     '',
     'MAX_LENGTH_ADDED',
   ],
   [
     'reports a changed type in a definition',
-    referring(TEXT),
-    referring(NUMBER),
+    objectWithRef(TEXT),
+    objectWithRef(NUMBER),
     'TYPE_CHANGED',
     'TYPE_CHANGED',
   ],
-  ['accepts a definition instead of the schema', open({ a: TEXT }), referring(TEXT), '', ''],
+  ['accepts a definition instead of the schema', open({ a: TEXT }), objectWithRef(TEXT), '', ''],
   [
     'rejects a definition with another type',
     open({ a: NUMBER }),
-    referring(TEXT),
+    objectWithRef(TEXT),
     'TYPE_CHANGED',
     'TYPE_CHANGED',
   ],
   [
     'accepts a renamed definition',
-    referring(TEXT),
+    objectWithRef(TEXT),
     open({ a: ref('b') }, { definitions: { b: TEXT } }),
     '',
     '',
   ],
   [
     'ignores unused definitions',
-    referring(TEXT),
-    referring(TEXT, { definitions: { a: TEXT, b: NUMBER } }),
+    objectWithRef(TEXT),
+    objectWithRef(TEXT, { definitions: { a: TEXT, b: NUMBER } }),
     '',
     '',
   ],
@@ -93,7 +93,7 @@ export const REFERENCE_PAIRS: readonly SchemaPairRow[] = [
   ],
   [
     'ignores keywords beside $ref before draft 2019-09',
-    referring(TEXT),
+    objectWithRef(TEXT),
     open({ a: { ...ref('a'), maxLength: 5 } }, { definitions: { a: TEXT } }),
     '',
     '',
@@ -115,7 +115,7 @@ export const REFERENCE_PAIRS: readonly SchemaPairRow[] = [
   [
     'rejects a new reference to an empty schema in an open model',
     open({}, { definitions: { a: {} } }),
-    referring({}),
+    objectWithRef({}),
     'OPTIONAL_PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL',
     '',
   ],
@@ -148,7 +148,7 @@ export const REFERENCE_PAIRS: readonly SchemaPairRow[] = [
     'TYPE_NARROWED',
   ],
   [
-    'compares references in further properties',
+    'compares references in additional properties',
     open({}, { additionalProperties: ref('a'), definitions: { a: INTEGER } }),
     open({}, { additionalProperties: ref('a'), definitions: { a: TEXT } }),
     'TYPE_CHANGED',

@@ -31,6 +31,6 @@ export function closed(properties: object, keywords: object = {}): Schema {
 }
 
 /** An object whose additional properties match a schema. */
-export function partial(properties: object, further: Schema, keywords: object = {}): Schema {
-  return open(properties, { additionalProperties: further, ...keywords })
+export function partial(properties: object, additionalSchema: Schema, keywords: object = {}): Schema {
+  return open(properties, { additionalProperties: additionalSchema, ...keywords })
 }
