@@ -4,6 +4,8 @@ import path from 'node:path'
 import type { Page } from '@playwright/test'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
+import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
+import { bootstrapOf } from '../screens/local-cluster.ts'
 import { saveScreenshots } from '../screens/screenshot.ts'
 import { goTo, waitForLocalCluster } from '../screens/shell.ts'
 
@@ -139,4 +141,17 @@ test('runs the examples', async ({ loupe: { page, pageErrors } }) => {
   await page.keyboard.press('ControlOrMeta+Shift+h')
   await expect(page.getByText(/without the current masking rules/)).toBeVisible()
   expect(pageErrors).toEqual([])
+})
+
+test('shows the columns of a topic after its first record', async ({ loupe: { page } }) => {
+  await waitForLocalCluster(page)
+  await withKafkaClient(await bootstrapOf(page), async (client) => {
+    await createTopic(client, { name: 'arrivals', values: [] })
+    await goTo(page, 'SQL')
+    await page.getByRole('tab', { name: 'Tables' }).click()
+    await page.getByRole('treeitem', { name: /^arrivals/ }).click()
+    await expect(page.getByRole('treeitem', { name: '_value text' })).toBeVisible()
+    await client.producer().send({ topic: 'arrivals', key: null, value: Buffer.from('{"gate":1}') })
+  })
+  await expect(page.getByRole('treeitem', { name: 'gate int64' })).toBeVisible()
 })

@@ -5,6 +5,9 @@ import type { ConnectionId } from '#contract/values'
 import { HAS_RECORDS } from '../../domain/use-masking.ts'
 
 const COLUMNS_LIFETIME_MS = 60_000
+/** A topic without fields may still be empty. Its columns are read again, with a longer pause each time. */
+const COLUMNS_RETRY_MS = 1_000
+const MAX_COLUMNS_READS = 10
 const SCAN_INTERVAL_MS = 30_000
 
 export const sqlQueries = {
@@ -38,5 +41,10 @@ export const sqlQueries = {
       queryKey: ['sql', 'columns', connectionId, topic],
       queryFn: ({ signal }) => client.sql.columns({ connectionId, topic }, { signal }),
       staleTime: COLUMNS_LIFETIME_MS,
+      refetchInterval: ({ state: { data, dataUpdateCount, errorUpdateCount } }) => {
+        const readCount = dataUpdateCount + errorUpdateCount
+        const hasFields = data?.some(({ name }) => !name.startsWith('_')) === true
+        return hasFields || readCount >= MAX_COLUMNS_READS ? false : readCount * COLUMNS_RETRY_MS
+      },
     }),
 }
