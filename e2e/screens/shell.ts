@@ -14,7 +14,7 @@ export const NAVIGATION = [
   'Settings',
 ] as const
 
-/** Closes the first-run page if it is open, and waits until the local cluster is running. */
+/** Closes the first-run page if it is open, and waits until the local cluster and the demo are running. */
 export async function waitForLocalCluster(page: Page): Promise<void> {
   const openButton = page.getByRole('button', { name: 'Open local cluster' })
   const nav = page.getByRole('link', { name: 'Topics', exact: true })
@@ -25,6 +25,10 @@ export async function waitForLocalCluster(page: Page): Promise<void> {
   // The controller has its address before the brokers, but clients cannot use it.
   const brokers = page.getByRole('row', { name: /^Broker \d/ })
   await expect(brokers.getByText('127.0.0.1:').first()).toBeVisible({ timeout: scaledMs(30_000) })
+  const demo = page.locator('.cluster-demo', { hasText: 'Demo data' })
+  // The tooltip shows the produce rate. It is 0 until the demo has created its topics and sent records.
+  if (await demo.getByRole('switch').isChecked())
+    await expect(demo).toHaveAttribute('title', /^[1-9]/, { timeout: scaledMs(30_000) })
 }
 
 export async function goTo(page: Page, name: (typeof NAVIGATION)[number]): Promise<void> {

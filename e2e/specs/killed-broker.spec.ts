@@ -43,7 +43,7 @@ test('expands an event to show the affected partitions', async ({ loupe: { page 
     .getByRole('button', { name: /leaders? elected/ })
     .first()
     .click()
-  await expect(eventList).toContainText('__consumer_offsets-')
+  await expect(eventList).toContainText(/orders-\d/)
   await expect(eventList.getByRole('listitem').last()).toContainText('miss a replica')
 })
 
