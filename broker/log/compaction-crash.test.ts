@@ -31,16 +31,17 @@ async function createLog() {
 /** Returns the latest value of each key that a `read_committed` consumer reads. */
 function committedValues(log: ReturnType<typeof openTestLog>['log']): Record<string, string> {
   log.advanceHighWatermark(log.logEndOffset)
+  const batches = readBatches(log)
   const abortedIds = new Set(
     log.abortedTransactions(0, log.logEndOffset).flatMap(({ producerId, firstOffset, lastOffset }) =>
-      readBatches(log)
+      batches
         .filter(({ header }) => header.producerId === producerId && header.isTransactional)
         .filter(({ header }) => header.baseOffset >= firstOffset && header.lastOffset <= lastOffset)
         .map(({ header }) => header.baseOffset),
     ),
   )
   const state: Record<string, string> = {}
-  for (const { header, records } of readBatches(log)) {
+  for (const { header, records } of batches) {
     if (header.isControl || abortedIds.has(header.baseOffset)) continue
     for (const { key, value } of records) state[String(key)] = value === null ? 'deleted' : String(value)
   }
@@ -50,16 +51,13 @@ function committedValues(log: ReturnType<typeof openTestLog>['log']): Record<str
 /** Checks that the indexes find every offset that a full scan finds. */
 function expectIndexed(log: ReturnType<typeof openTestLog>['log'], context: string): void {
   const batches = readBatches(log).map(({ header }) => header)
-  for (let fetchOffset = 0; fetchOffset < log.logEndOffset; fetchOffset += 1) {
-    const { firstOffset } = log.read({
-      fetchOffset,
-      maxBytes: 1,
-      upperBoundOffset: log.logEndOffset,
-      minOneMessage: true,
-    })
-    const expected = batches.find(({ lastOffset }) => lastOffset >= fetchOffset)?.baseOffset
-    expect(firstOffset, `${context}, offset ${fetchOffset}`).toBe(expected)
-  }
+  const offsets = Array.from({ length: log.logEndOffset }, (_, offset) => offset)
+  const limits = { maxBytes: 1, upperBoundOffset: log.logEndOffset, minOneMessage: true }
+  const indexedOffsets = offsets.map((fetchOffset) => log.read({ fetchOffset, ...limits }).firstOffset)
+  const scannedOffsets = offsets.map(
+    (offset) => batches.find(({ lastOffset }) => lastOffset >= offset)?.baseOffset,
+  )
+  expect(indexedOffsets.join(), context).toBe(scannedOffsets.join())
 }
 
 function unfinishedFiles(disk: MemoryDisk): string[] {
@@ -143,10 +141,10 @@ describe('a log after a crash during compaction', () => {
     const { log } = await createLog()
     const expected = { state: committedValues(log), end: log.logEndOffset, point: log.recoveryPoint }
     for (let first = 0; first < 60; first += 1) {
+      const crashed = await createLog()
+      crashed.disk.changesUntilKill = first
+      await compactNow(crashed.log).catch(() => null)
       for (let second = 0; second < 12; second += 1) {
-        const crashed = await createLog()
-        crashed.disk.changesUntilKill = first
-        await compactNow(crashed.log).catch(() => null)
         const secondCrash = crashed.disk.clone()
         secondCrash.changesUntilKill = second
         try {

@@ -1,3 +1,4 @@
+import assert from 'node:assert/strict'
 import { describe, expect, it } from 'vitest'
 import { AssertionError } from '../base/assert.ts'
 import { ManualClock } from '../base/clock.ts'
@@ -262,14 +263,12 @@ class History {
     const latestRecords = this.#readCommitted()
     for (const [key, record] of latest) {
       const last = latestRecords.get(key)
-      if (record.value !== null) {
-        expect(last, `latest of ${key}`).toMatchObject({ offset: record.offset, value: record.value })
-      } else if (last === undefined) {
+      if (record.value === null && last === undefined) {
         const ageMs = this.clock.nowMs() - record.writtenMs
-        expect(ageMs, `tombstone of ${key} was removed`).toBeGreaterThanOrEqual(DELETE_RETENTION_MS)
-      } else expect(last, `tombstone of ${key}`).toMatchObject({ offset: record.offset, value: null })
+        assert.ok(ageMs >= DELETE_RETENTION_MS, `the tombstone of ${key} was removed too early`)
+      } else assert.deepEqual(last, record)
     }
-    for (const key of latestRecords.keys()) expect(latest.has(key), `${key} was committed`).toBe(true)
+    for (const key of latestRecords.keys()) assert.ok(latest.has(key), `${key} was not committed`)
   }
 
   /** Checks that the last batch of each producer is detected as a duplicate. */
@@ -325,7 +324,7 @@ class History {
     const latestRecords = new Map<string, { offset: number; value: string | null }>()
     let lastOffset = -1
     for (const { header, records } of readBatches(this.log)) {
-      expect(header.baseOffset, 'batches are in offset order').toBeGreaterThan(lastOffset)
+      assert.ok(header.baseOffset > lastOffset, 'batches are in offset order')
       lastOffset = header.lastOffset
       for (
         let next = abortedTransactions[0];
@@ -341,16 +340,14 @@ class History {
       }
       if (header.isTransactional && aborting.has(header.producerId)) continue
       for (const { offset, key, value, timestampMs } of records) {
-        expect(
-          { key: String(key), value: value === null ? null : String(value), timestampMs },
-          `at ${offset}`,
-        ).toEqual({
-          key: writtenRecords.get(offset)?.key,
-          value: writtenRecords.get(offset)?.value,
-          timestampMs: writtenRecords.get(offset)?.writtenMs,
-        })
-        if (offset < stableOffset)
-          latestRecords.set(String(key), { offset, value: value === null ? null : String(value) })
+        const record = {
+          offset,
+          key: String(key),
+          value: value === null ? null : String(value),
+          writtenMs: timestampMs,
+        }
+        assert.deepEqual(record, writtenRecords.get(offset))
+        if (offset < stableOffset) latestRecords.set(record.key, record)
       }
     }
     return latestRecords

@@ -3,6 +3,7 @@
  * ever has two owners. After the last change, every partition gets an owner. The test checks the properties of the
  * KIP-848 models: NoDoubleClientAssignment, ValidMemberEpoch, EventuallyConverges.
  */
+import assert from 'node:assert/strict'
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
 import { GroupFixture } from '../../testing/group-fixture.ts'
@@ -68,7 +69,7 @@ class Simulation {
     const owners = new Map<string, string>()
     for (const { name, ownedPartitions: owned } of this.clients) {
       for (const partition of owned) {
-        expect(`${partition} of ${owners.get(partition) ?? name}`).toBe(`${partition} of ${name}`)
+        assert.equal(owners.get(partition) ?? name, name, `${partition} has two owners`)
         owners.set(partition, name)
       }
     }
@@ -86,10 +87,10 @@ class Simulation {
     this.#groupEpoch = group.groupEpoch
     const assignedPartitions = new Set<string>()
     for (const member of group.members ?? []) {
-      expect(member.memberEpoch).toBeLessThanOrEqual(group.groupEpoch)
+      assert.ok(member.memberEpoch <= group.groupEpoch, 'a member epoch is above the group epoch')
       for (const { topicId, partitions } of member.assignment.topicPartitions ?? []) {
         for (const partition of partitions) {
-          expect(assignedPartitions.has(`${topicId}:${partition}`)).toBe(false)
+          assert.ok(!assignedPartitions.has(`${topicId}:${partition}`), 'a partition is assigned twice')
           assignedPartitions.add(`${topicId}:${partition}`)
         }
       }
