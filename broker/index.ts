@@ -11,12 +11,14 @@ export { LocalCluster } from './cluster/local-cluster.ts'
 export type { PortMove } from './cluster/local-cluster-options.ts'
 export { NodeStartError } from './cluster/node-handle.ts'
 export { ISOLATIONS, type Isolation } from './cluster/node-host.ts'
+export { SECURITY_PROTOCOLS } from './cluster/node-security.ts'
 export { internalAccessTo, runtimeWith } from './internal-access.ts'
 export type { SaslLogin } from './net/sasl-login.ts'
 export { type ClientAccess, securedNetwork } from './net/secured-network.ts'
 export {
   type AdditionalListener,
   openLocalCluster,
+  planListeners,
   type RunningCluster,
   type StartClusterOptions,
   startCluster,

@@ -1,13 +1,13 @@
 /**
- * How Loupe's internal clients (the supervisor, the schema registry, the demo and the app) connect to a local cluster.
- * A secured cluster has an internal listener for them. See docs/internals/security.md.
+ * Connects Loupe's own clients to a local cluster: the supervisor, the schema registry and the demo. They use the same
+ * listener as the brokers. See docs/internals/security.md.
  */
 import type { KafkaClientOptions } from './client/index.ts'
 import type { LocalCluster } from './cluster/local-cluster.ts'
 import type { NodeSecurity } from './cluster/node-security.ts'
 import { type ClientAccess, securedNetwork } from './net/secured-network.ts'
+import { nodeAccessTo } from './node/node-credentials.ts'
 import { tcpNetwork } from './node/node-network.ts'
-import { trustedCertificates } from './node/security-files.ts'
 import { systemClock } from './node/system-clock.ts'
 import { systemRandom } from './node/system-random.ts'
 
@@ -28,15 +28,7 @@ export function internalCredentials(options: {
   readonly security: NodeSecurity | null
   readonly configs: Readonly<Record<string, string>>
 }): ClientAccess | null {
-  if (options.security === null) return null
-  const { username, password, protocol } = options.security.internal
-  return {
-    sasl: { mechanism: 'PLAIN', username, password },
-    tls:
-      protocol === 'SASL_SSL'
-        ? { trusted: trustedCertificates(new Map(Object.entries(options.configs))) }
-        : null,
-  }
+  return nodeAccessTo('interBroker', { ...options, configs: new Map(Object.entries(options.configs)) })
 }
 
 /** Returns the runtime for a Kafka client. With null, the client uses neither TLS nor SASL. */

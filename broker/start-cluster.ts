@@ -18,10 +18,17 @@ import type { ClientSettings, SecurityProtocol } from './cluster/node-security.t
 import { RACK_AWARE_SELECTOR } from './config/broker-settings.ts'
 import { internalCredentials, runtimeWith } from './internal-access.ts'
 import { prepareSecurity } from './node/development-security.ts'
+import { type ListenerLayout, listenerLayoutOf } from './node/listener-layout.ts'
 import { newUuid } from './node/new-uuid.ts'
 import { systemClock } from './node/system-clock.ts'
 import { systemRandom } from './node/system-random.ts'
-import { type ClusterProtocol, checkEphemeral, checkStartOptions, configTexts } from './start-options.ts'
+import {
+  type ClusterProtocol,
+  checkEphemeral,
+  checkSecurity,
+  checkStartOptions,
+  configTexts,
+} from './start-options.ts'
 import { type RunningRegistry, registrySettingsOf, startRegistry } from './start-registry.ts'
 import { PROFILE_CONFIGS, type TimerProfile } from './timer-profiles.ts'
 
@@ -76,7 +83,10 @@ export interface StartClusterOptions {
    * settings. Default: no authentication and no encryption.
    */
   readonly security?: ClusterProtocol
-  /** Additional listeners of every broker. Only with `security`. */
+  /**
+   * Additional listeners. Only with `security`. The configs `inter.broker.listener.name` and `controller.listener.names` can
+   * name them.
+   */
   readonly listeners?: readonly AdditionalListener[]
 }
 
@@ -141,7 +151,7 @@ function localClusterConfigs(brokerCount: number): Readonly<Record<string, strin
  */
 const RACK_CONFIGS = { 'replica.selector.class': RACK_AWARE_SELECTOR }
 
-/** Creates the supervisor of a cluster. Does not start any node. */
+/** Creates the supervisor of a cluster. Does not start any node. @throws KafkaError INVALID_CONFIG, DataDirectoryError. */
 export function openLocalCluster(options: {
   readonly brokers: number
   /** Default: the number stored in the directory, or 1 in a new directory. */
@@ -174,6 +184,7 @@ export function openLocalCluster(options: {
   readonly logLevel?: LogLevel
 }): LocalCluster {
   const { racks = [] } = options
+  const layout = planListeners(options)
   const cluster: LocalCluster = LocalCluster.open({
     brokerCount: options.brokers,
     controllerCount: options.controllers ?? null,
@@ -195,7 +206,7 @@ export function openLocalCluster(options: {
       ...PROFILE_CONFIGS[options.profile],
       ...options.configs,
     },
-    prepareSecurity: securityStepOf(options),
+    prepareSecurity: layout && ((dataDirectory) => prepareSecurity({ dataDirectory, layout })),
     logLevel: options.logLevel ?? 'info',
     clock: systemClock,
     newClusterId: () => newUuid(systemRandom),
@@ -204,26 +215,22 @@ export function openLocalCluster(options: {
   return cluster
 }
 
-/** Returns the function that creates the passwords and certificates, or null for a cluster without security. */
-function securityStepOf({
-  security,
-  listeners = [],
-  configs = {},
-}: Pick<Parameters<typeof openLocalCluster>[0], 'security' | 'listeners' | 'configs'>) {
-  if (security === undefined) return null
-  return (dataDirectory: string) =>
-    prepareSecurity({
-      dataDirectory,
-      protocol: PROTOCOLS[security],
-      listeners: listeners.map(({ name, protocol, port = 0, advertisedHost = null }) => ({
-        name,
-        protocol,
-        port,
-        advertisedHost,
-      })),
-      internalProtocol:
-        configs['security.inter.broker.protocol'] === 'SASL_SSL' ? 'SASL_SSL' : 'SASL_PLAINTEXT',
-    })
+/** Returns null for a cluster without security. Opens no file. @throws KafkaError INVALID_REQUEST, INVALID_CONFIG. */
+export function planListeners(
+  options: Pick<Parameters<typeof openLocalCluster>[0], 'security' | 'listeners' | 'configs'>,
+): ListenerLayout | null {
+  checkSecurity(options)
+  const { security, listeners = [], configs = {} } = options
+  return listenerLayoutOf(
+    security && PROTOCOLS[security],
+    listeners.map(({ name, protocol, port = 0, advertisedHost = null }) => ({
+      name,
+      protocol,
+      port,
+      advertisedHost,
+    })),
+    configs,
+  )
 }
 
 /**
@@ -252,6 +259,8 @@ function removalStepsWith(bootstrapServers: readonly string[], { options }: Loca
 export async function startCluster(options: StartClusterOptions = {}): Promise<RunningCluster> {
   checkStartOptions(options)
   checkEphemeral(options)
+  const configs = configTexts(options.configs ?? {})
+  planListeners({ ...options, configs }) // fails before a directory is created
   const dataDir = options.dataDir ?? fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-cluster-'))
   const supervisor = openLocalCluster({
     brokers: options.brokers ?? 3,
@@ -269,7 +278,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     otlp: options.otlp,
     security: options.security,
     listeners: options.listeners,
-    configs: configTexts(options.configs ?? {}),
+    configs,
     logLevel: options.logLevel ?? 'warn',
   })
   let registry: RunningRegistry | undefined
@@ -286,9 +295,7 @@ export async function startCluster(options: StartClusterOptions = {}): Promise<R
     schemaRegistry: registry?.url,
     bootstrap: supervisor.bootstrapServers,
     client: supervisor.options.client ?? undefined,
-    listeners: Object.fromEntries(
-      (options.listeners ?? []).map(({ name }) => [name, supervisor.serversOf(name)]),
-    ),
+    listeners: supervisor.listenerServers,
     clusterId: supervisor.clusterId,
     readyMs: supervisor.readyMs ?? 0,
     supervisor,

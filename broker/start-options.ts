@@ -8,6 +8,7 @@ import { MAX_CONTROLLERS } from './cluster/controller-layout.ts'
 import { DataDirectory } from './cluster/data-directory.ts'
 import { MAX_BROKERS } from './cluster/local-cluster.ts'
 import { ISOLATIONS } from './cluster/node-host.ts'
+import { INTERNAL_LISTENER, SECURITY_PROTOCOLS } from './cluster/node-security.ts'
 import { findStaticConfigProblems } from './config/alter.ts'
 import { brokerConfigs } from './config/broker-configs.ts'
 import { MAX_LOG_DIRECTORIES } from './log/log-directories.ts'
@@ -41,8 +42,6 @@ export const CLUSTER_PROTOCOLS = ['ssl', 'sasl_plaintext', 'sasl_ssl'] as const
 /** One of `CLUSTER_PROTOCOLS`. */
 export type ClusterProtocol = (typeof CLUSTER_PROTOCOLS)[number]
 
-const LISTENER_PROTOCOLS: readonly unknown[] = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL']
-
 const LOG_LEVELS: readonly unknown[] = ['debug', 'info', 'warn', 'error']
 
 const MAX_PORT = 65_535
@@ -56,7 +55,6 @@ const CONFIGS_FROM_OPTIONS: ReadonlySet<string> = new Set([
   'listeners',
   'advertised.listeners',
   'listener.security.protocol.map',
-  'inter.broker.listener.name',
   'controller.quorum.voters',
   'log.dir',
   'log.dirs',
@@ -102,15 +100,19 @@ export function checkStartOptions(options: unknown): void {
       `racks must be a list of names, for example ['a', 'b', 'c'], not ${describeValue(racks)}`,
     )
   }
-  checkSecurity(options)
   checkConfigs(configs)
 }
 
-function checkSecurity({ security, listeners = [] }: Readonly<Record<string, unknown>>): void {
+/** Checks the options `security` and `listeners`. @throws KafkaError INVALID_REQUEST. */
+export function checkSecurity({
+  security,
+  listeners = [],
+  brokers = 1,
+}: Readonly<Record<string, unknown>>): void {
   if (security !== undefined) checkChoice(security, 'security', CLUSTER_PROTOCOLS)
   if (!Array.isArray(listeners)) throw invalidOption('listeners must be a list')
   if (listeners.length > 0 && security === undefined) throw invalidOption('listeners requires security')
-  const names = new Set<unknown>(['INTERNAL', String(security).toUpperCase()])
+  const names = new Set<unknown>([String(security).toUpperCase()])
   for (const listener of listeners) {
     const { name, protocol, port = 0 } = isRecord(listener) ? listener : {}
     if (typeof name !== 'string' || !/^[A-Z][A-Z0-9_]*$/.test(name) || names.has(name)) {
@@ -118,9 +120,13 @@ function checkSecurity({ security, listeners = [] }: Readonly<Record<string, unk
         `Each listener needs its own name in capital letters, for example EXTERNAL, not ${describeValue(name)}`,
       )
     }
+    if (name === INTERNAL_LISTENER)
+      throw invalidOption(
+        `The listener ${name} is built in: set its protocol with security.inter.broker.protocol`,
+      )
     names.add(name)
-    checkChoice(protocol, `protocol of listener ${name}`, LISTENER_PROTOCOLS)
-    checkWholeNumber(port, { name: `port of listener ${name}`, min: 0, max: MAX_PORT })
+    checkChoice(protocol, `protocol of listener ${name}`, SECURITY_PROTOCOLS)
+    checkWholeNumber(port, { name: `port of listener ${name}`, min: 0, max: MAX_PORT + 1 - Number(brokers) })
   }
 }
 

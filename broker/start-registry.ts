@@ -1,6 +1,7 @@
 /** Starts the schema registry of a cluster in its own thread. */
 import { once } from 'node:events'
 import type { LocalCluster } from './cluster/local-cluster.ts'
+import { clientListenersOf, usesSasl, usesTls } from './cluster/node-security.ts'
 import { startWorker } from './cluster/start-worker.ts'
 import { basicAuthorization, type HttpEndpoint } from './http/http-client.ts'
 import { internalAccessTo } from './internal-access.ts'
@@ -21,12 +22,15 @@ export function registrySettingsOf(cluster: LocalCluster): Omit<RegistryWorkerDa
   if (security === null || client === null) return internalAccessTo(cluster)
   const listeners = [
     { protocol: security.protocol, servers: cluster.bootstrapServers },
-    ...security.listeners.map(({ name, protocol }) => ({ protocol, servers: cluster.serversOf(name) })),
+    ...clientListenersOf(security).map(({ name, protocol }) => ({
+      protocol,
+      servers: cluster.listenerServers[name] ?? '',
+    })),
   ]
-  const saslListener = listeners.find(({ protocol }) => protocol.startsWith('SASL')) ?? null
+  const saslListener = listeners.find(({ protocol }) => usesSasl(protocol)) ?? null
   return {
     ...internalAccessTo(cluster),
-    security: { hasTls: security.protocol.endsWith('SSL'), admin: client, saslListener, configs },
+    security: { hasTls: usesTls(security.protocol), admin: client, saslListener, configs },
   }
 }
 

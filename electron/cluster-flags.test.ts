@@ -28,7 +28,17 @@ describe('the flags of the cluster command', () => {
     expect(settingsOf('--racks', 'a, b,a').racks).toEqual(['a', 'b', 'a'])
   })
 
+  it('accept listeners', () => {
+    expect(settingsOf('--security=ssl', '--listener=DOCKER:sasl_ssl:19092:kafka.test').listeners).toEqual([
+      { name: 'DOCKER', protocol: 'SASL_SSL', port: 19_092, advertisedHost: 'kafka.test' },
+    ])
+  })
+
   it.each([
+    [['--listener=A:SSL'], '--listener requires --security'],
+    [['--security=ssl', '--listener=A:TLS'], 'such as EXTERNAL:SASL_SSL'],
+    [['--security=ssl', '--listener=A:SSL:65535'], 'port of listener A'],
+    [['--config=inter.broker.listener.name=A'], 'requires the option security'],
     [['--racks', ',,,'], '--racks takes comma-separated names such as a,b,c, not ",,,".'],
     [['--config', 'audit'], 'takes name=value'],
     [['--config', 'audit.log.enable=maybe'], 'audit.log.enable'],

@@ -1,5 +1,6 @@
 /** The flags of `npm run cluster`. */
 import {
+  type AdditionalListener,
   CLUSTER_PROTOCOLS,
   type ClusterProtocol,
   checkConfigs,
@@ -10,6 +11,8 @@ import {
   type KafkaRelease,
   NEWEST_RELEASE,
   parseRelease,
+  planListeners,
+  SECURITY_PROTOCOLS,
   TIMER_PROFILES,
   type TimerProfile,
 } from '#broker'
@@ -35,6 +38,7 @@ export const CLUSTER_HELP = `npm run cluster -- [options]
   --kafka-version V advertise the API versions and features of this Kafka release, 2.8 to 4.3 (4.3)
   --security HOW    ssl, sasl_plaintext or sasl_ssl: clients need a certificate or a password; the JSON line contains
                     "clientProperties", a file with the settings for Kafka's tools
+  --listener L      with --security, another listener: NAME:PROTOCOL[:PORT[:ADVERTISED_HOST]]; repeat the flag for more
   --config K=V      a broker config, for example audit.log.enable=true; repeat the flag for more configs
   --control-port P  HTTP API on 127.0.0.1 to stop, kill, freeze, add and remove nodes, see docs/control-port.md;
                     0 picks a free port and prints it in the JSON line
@@ -48,7 +52,7 @@ When every broker accepts requests, one JSON line is printed to stdout:
   {"bootstrap":"127.0.0.1:9092,…","clusterId":"…","readyMs":…,
    "brokers":[{"id":1,"host":"127.0.0.1","port":9092,"pid":…,"dataDir":"…","metrics":"http://127.0.0.1:…"},…]}
 with "schemaRegistry":"http://…" unless --no-registry is given, with "controlPort" if --control-port is given, and with
-"clientProperties":"…" if --security is given.
+"clientProperties":"…" and "listeners":{"NAME":"127.0.0.1:…"} if --security is given.
 The cluster runs until SIGINT or SIGTERM and then stops cleanly.
 `
 
@@ -70,6 +74,7 @@ export interface ClusterSettings {
   readonly release: KafkaRelease
   /** Undefined for a cluster without security. */
   readonly security: ClusterProtocol | undefined
+  readonly listeners: readonly AdditionalListener[]
   readonly configs: Readonly<Record<string, string>>
   /** Null without a control port. */
   readonly controlPort: number | null
@@ -94,6 +99,7 @@ export function parseClusterFlags(argv: readonly string[]): ClusterSettings | 'h
     otlp: { type: 'string' },
     'kafka-version': { type: 'string', default: NEWEST_RELEASE },
     security: { type: 'string' },
+    listener: { type: 'string', multiple: true },
     config: { type: 'string', multiple: true },
     'control-port': { type: 'string' },
     'no-registry': { type: 'boolean', default: false },
@@ -109,7 +115,7 @@ export function parseClusterFlags(argv: readonly string[]): ClusterSettings | 'h
   }
   const brokers = integerOption(values.brokers, { name: 'brokers', min: 1, max: 9 })
   const port = firstPortOption(values.port, brokers)
-  return {
+  return checkListeners({
     brokers,
     controllers: controllersOption(values.controllers, { brokers, isCombined: values.combined }),
     combined: values.combined || undefined,
@@ -125,12 +131,35 @@ export function parseClusterFlags(argv: readonly string[]): ClusterSettings | 'h
       values.security === undefined
         ? undefined
         : choiceOption(values.security, 'security', CLUSTER_PROTOCOLS),
+    listeners: (values.listener ?? []).map(listenerOption),
     configs: configsOption(values.config ?? []),
     controlPort: controlPortOption(values['control-port'], { port, brokers }),
     hasRegistry: !values['no-registry'],
     demo: values.demo,
     verbose: values.verbose,
+  })
+}
+
+/** @throws UsageError. */
+function listenerOption(text: string): AdditionalListener {
+  const [, name, protocolName, port = 0, advertisedHost] =
+    /^(\w+):(\w+)(?::(\d+)(?::(.+))?)?$/.exec(text) ?? []
+  const protocol = SECURITY_PROTOCOLS.find((known) => known === protocolName?.toUpperCase())
+  if (name === undefined || protocol === undefined)
+    throw new UsageError(`--listener takes a name and a protocol such as EXTERNAL:SASL_SSL, not "${text}".`)
+  return { name, protocol, port: Number(port), ...(advertisedHost === undefined ? {} : { advertisedHost }) }
+}
+
+/** @throws UsageError. */
+function checkListeners(settings: ClusterSettings): ClusterSettings {
+  if (settings.listeners.length > 0 && settings.security === undefined)
+    throw new UsageError('--listener requires --security.')
+  try {
+    planListeners(settings)
+  } catch (error) {
+    throw error instanceof KafkaError ? new UsageError(`${error.message}.`) : error
   }
+  return settings
 }
 
 /** @throws UsageError. */

@@ -53,6 +53,7 @@ async function main(): Promise<void> {
     otlp: settings.otlp,
     release: settings.release,
     security: settings.security,
+    listeners: settings.listeners,
     configs: settings.configs,
   })
   const advice = quorumAdvice(cluster.options.controllerCount)
@@ -117,7 +118,9 @@ async function main(): Promise<void> {
   })
   const services = {
     controllers: cluster.controllers.map(({ nodeId, metricsUrl }) => ({ id: nodeId, metrics: metricsUrl })),
-    ...(client === null ? {} : { clientProperties: client.propertiesFile }),
+    ...(client === null
+      ? {}
+      : { clientProperties: client.propertiesFile, listeners: cluster.listenerServers }),
     ...(registry === null ? {} : { schemaRegistry: registry.url }),
     ...(control === null ? {} : { controlPort: control.port }),
   }

@@ -22,7 +22,7 @@ import { DataDirectory } from './data-directory.ts'
 import { findFreePorts, portsToTry } from './free-ports.ts'
 import type { LocalClusterOptions, OpenOptions } from './local-cluster-options.ts'
 import { NodeHandle, NodeStartError } from './node-handle.ts'
-import { withPorts } from './node-security.ts'
+import { clientListenersOf, withPorts } from './node-security.ts'
 import { hasQuorum, noControllerError, type QuorumLeader, quorumLeaderOf } from './quorum.ts'
 
 /** Maximum number of brokers in a local cluster. */
@@ -115,16 +115,22 @@ export class LocalCluster {
       .join(',')
   }
 
-  /** `host:port` of all brokers for the clients of a listener. */
-  serversOf(listener: string): string {
-    return this.brokers
-      .map(({ listenerPorts }) => `${this.options.host}:${listenerPorts[listener] ?? 0}`)
-      .join(',')
+  /** `host:port` of all brokers for each additional listener that accepts clients, by its name. */
+  get listenerServers(): Readonly<Record<string, string>> {
+    const { host, security } = this.options
+    const serversOf = (name: string) =>
+      this.brokers.map(({ listenerPorts }) => `${host}:${listenerPorts[name] ?? 0}`).join(',')
+    return Object.fromEntries(clientListenersOf(security).map(({ name }) => [name, serversOf(name)]))
   }
 
   /** `host:port` of all brokers for the internal clients of a secured cluster. Otherwise the same as `bootstrapServers`. */
   get internalServers(): readonly string[] {
-    return this.brokers.map(({ internalPort }) => `${this.options.host}:${internalPort}`)
+    return this.brokers.map((node) => this.#internalAddressOf(node))
+  }
+
+  #internalAddressOf({ listenerPorts, port }: NodeHandle): string {
+    const { host, security } = this.options
+    return `${host}:${security === null ? port : (listenerPorts[security.interBroker.name] ?? 0)}`
   }
 
   get state(): ClusterState {
@@ -245,9 +251,7 @@ export class LocalCluster {
     const cancellation = new AbortController()
     this.#activeRemoval = { nodeId, cancel: () => cancellation.abort() }
     const otherBrokers = this.brokers.filter((broker) => broker !== node && broker.state === 'running')
-    const steps = this.options.removalSteps(
-      otherBrokers.map(({ internalPort }) => `${this.options.host}:${internalPort}`),
-    )
+    const steps = this.options.removalSteps(otherBrokers.map((broker) => this.#internalAddressOf(broker)))
     try {
       await steps.check({ nodeId, isRunning: node.state === 'running' })
     } catch (error) {

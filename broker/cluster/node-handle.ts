@@ -16,7 +16,6 @@ import {
   type WorkerMessage,
 } from './control-messages.ts'
 import { type Isolation, type NodeHost, openHost } from './node-host.ts'
-import { INTERNAL_LISTENER } from './node-security.ts'
 
 /** A `frozen` node is suspended. Its connections are open, but it does not respond. */
 export type NodeState = 'stopped' | 'starting' | 'running' | 'frozen' | 'stopping' | 'failed'
@@ -113,11 +112,6 @@ export class NodeHandle {
   /** Port for the other voters; 0 while it is unknown. */
   get quorumPort(): number {
     return this.role === 'combined' ? this.controllerPort : this.port
-  }
-
-  /** Port for other brokers and internal clients. */
-  get internalPort(): number {
-    return this.listenerPorts[INTERNAL_LISTENER] ?? this.port
   }
 
   /** The base URL for `/metrics` and `/jolokia`. */

@@ -1,7 +1,10 @@
 /** The security settings that the supervisor sends to its nodes. */
 
 /** How clients of a listener connect, as in Kafka's `security.protocol`. */
-export type SecurityProtocol = 'PLAINTEXT' | 'SSL' | 'SASL_PLAINTEXT' | 'SASL_SSL'
+export const SECURITY_PROTOCOLS = ['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'] as const
+
+/** One of `SECURITY_PROTOCOLS`. */
+export type SecurityProtocol = (typeof SECURITY_PROTOCOLS)[number]
 
 /** The ids of the protocols in Kafka's requests. */
 export const SECURITY_PROTOCOL_IDS: Readonly<Record<SecurityProtocol, number>> = {
@@ -22,24 +25,40 @@ export interface ListenerSettings {
   readonly advertisedHost: string | null
 }
 
-/** The name of the listener for connections between brokers and for internal clients. */
+/** The default listener for connections between brokers. It accepts only the internal user. */
 export const INTERNAL_LISTENER = 'INTERNAL'
+
+/** The default name of the listener of controllers. */
+export const CONTROLLER_LISTENER = 'CONTROLLER'
+
+/** A listener to which nodes connect. */
+export type NodeListener = Pick<ListenerSettings, 'name' | 'protocol'>
+
+/** Returns true for SSL and SASL_SSL. */
+export function usesTls(protocol: SecurityProtocol): boolean {
+  return protocol.endsWith('SSL')
+}
+
+/** Returns true for SASL_PLAINTEXT and SASL_SSL. */
+export function usesSasl(protocol: SecurityProtocol): boolean {
+  return protocol.startsWith('SASL')
+}
 
 /** The security settings of a node. Kafka configs contain all other settings, for example `ssl.client.auth`. */
 export interface NodeSecurity {
   /** The protocol of the first listener. The listener has the same name. */
   readonly protocol: SecurityProtocol
-  /** The other listeners for clients. */
+  /** The other listeners of a broker. */
   readonly listeners: readonly ListenerSettings[]
-  /**
-   * The listener for brokers, controllers and internal clients, and its only user. Its protocol is SASL_PLAINTEXT or
-   * SASL_SSL.
-   */
+  /** The listener of a broker that other brokers and internal clients use. */
+  readonly interBroker: NodeListener
+  readonly controller: NodeListener
+  /** The user of nodes and internal clients. */
   readonly internal: {
-    readonly protocol: 'SASL_PLAINTEXT' | 'SASL_SSL'
-    readonly port: number
     readonly username: string
     readonly password: string
+    /** Its key and certificate, and the CA that has signed only this certificate. Only if nodes use the protocol SSL. */
+    readonly tls?: { readonly pem: string; readonly authority: string } | undefined
   }
   /** Passwords by user name. PLAIN accepts these users. The controller stores SCRAM credentials for them. */
   readonly users: Readonly<Record<string, string>>
@@ -77,10 +96,14 @@ export function withPorts(
   if (security === null) return null
   return {
     ...security,
-    internal: { ...security.internal, port: listenerPorts[INTERNAL_LISTENER] ?? 0 },
     listeners: security.listeners.map((listener) => ({
       ...listener,
       port: listenerPorts[listener.name] ?? (listener.port === 0 ? 0 : listener.port + nodeId - 1),
     })),
   }
+}
+
+/** Returns the additional listeners that accept clients. */
+export function clientListenersOf(security: NodeSecurity | null): readonly ListenerSettings[] {
+  return security?.listeners.filter(({ name }) => name !== INTERNAL_LISTENER) ?? []
 }

@@ -7,7 +7,6 @@ export const CONFIGS_WITHOUT_EFFECT: ReadonlySet<string> = new Set([
   'background.threads',
   'compression.lz4.level',
   'control.plane.listener.name',
-  'controller.listener.names',
   'controller.quorum.append.linger.ms',
   'controller.quorum.bootstrap.servers',
   'controller.quorum.election.backoff.max.ms',

@@ -21,7 +21,9 @@ describe('delegation tokens', () => {
       security: {
         protocol: 'SASL_PLAINTEXT',
         listeners: [],
-        internal: { protocol: 'SASL_PLAINTEXT', port: 0, username: 'node', password: 'node-secret' },
+        interBroker: { name: 'SASL_PLAINTEXT', protocol: 'SASL_PLAINTEXT' },
+        controller: { name: 'CONTROLLER', protocol: 'SASL_PLAINTEXT' },
+        internal: { username: 'node', password: 'node-secret' },
         users: { alice: 'alice-secret', bob: 'bob-secret' },
       },
       configs: {

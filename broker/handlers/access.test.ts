@@ -29,7 +29,9 @@ beforeAll(async () => {
     security: {
       protocol: 'SASL_PLAINTEXT',
       listeners: [],
-      internal: { protocol: 'SASL_PLAINTEXT', port: 0, username: 'node', password: 'node-secret' },
+      interBroker: { name: 'SASL_PLAINTEXT', protocol: 'SASL_PLAINTEXT' },
+      controller: { name: 'CONTROLLER', protocol: 'SASL_PLAINTEXT' },
+      internal: { username: 'node', password: 'node-secret' },
       users: { admin: 'admin-secret', alice: 'alice-secret' },
     },
     configs: {

@@ -62,7 +62,7 @@ export async function startBrokerNode(
   options: NodeOptions,
   logger: Logger,
 ): Promise<RunningNode> {
-  const node = new BrokerNode(withCredentials(runtime, options), options, logger)
+  const node = new BrokerNode(runtime, options, logger)
   try {
     await node.start()
     return node
@@ -99,17 +99,19 @@ class BrokerNode implements RunningNode {
   #hasAppliedChanges = false
   #state: number = BROKER_STATE.starting
 
-  constructor(runtime: Runtime, options: NodeOptions, logger: Logger) {
+  constructor(baseRuntime: Runtime, options: NodeOptions, logger: Logger) {
     if (options.controllers.length === 0)
       throw new KafkaError('INVALID_CONFIG', 'A broker requires a controller')
+    const runtime = withCredentials(baseRuntime, 'interBroker', options)
+    const controllerRuntime = withCredentials(baseRuntime, 'controller', options)
     this.#runtime = runtime
     this.#options = options
     this.#logger = logger
     // Long polls for metadata use their own connection, so that they do not delay heartbeats.
     const leader = new QuorumLeader(options.controllers)
     const clientId = `broker-${options.nodeId}`
-    const metadataChannel = new TcpControllerChannel(runtime, leader, clientId)
-    this.#channel = new TcpControllerChannel(runtime, leader, clientId)
+    const metadataChannel = new TcpControllerChannel(controllerRuntime, leader, clientId)
+    this.#channel = new TcpControllerChannel(controllerRuntime, leader, clientId)
     this.#resources.defer(() => this.#channel.close())
     this.#resources.defer(() => metadataChannel.close())
     this.#follower = new MetadataFollower({

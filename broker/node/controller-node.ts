@@ -9,14 +9,14 @@ import type { Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
 import { MIB } from '../base/units.ts'
 import type { QuorumLeadership } from '../cluster/control-messages.ts'
+import { CONTROLLER_LISTENER, usesSasl } from '../cluster/node-security.ts'
 import { validateTopicConfigs } from '../config/alter.ts'
 import { type BrokerConfigs, brokerConfigsFrom } from '../config/broker-settings.ts'
 import { securitySettingsFrom } from '../config/security-settings.ts'
 import { Controller } from '../controller/controller.ts'
 import { QuorumDriver } from '../controller/quorum-driver.ts'
 import { TcpQuorumPeers } from '../controller/quorum-peers.ts'
-import { CONTROLLER_LISTENER, type ControllerServices } from '../handlers/controller/services.ts'
-import { NO_SECURITY } from '../handlers/session.ts'
+import type { ControllerServices } from '../handlers/controller/services.ts'
 import { controllerTable } from '../handlers/table.ts'
 import { LogManager } from '../log/log-manager.ts'
 import { DEFAULT_LOG_CONFIG } from '../log/log-types.ts'
@@ -24,13 +24,13 @@ import { METADATA_TOPIC, METADATA_TOPIC_ID } from '../metadata/metadata-batches.
 import { BrokerChannels } from '../net/broker-channels.ts'
 import { Listener } from '../net/listener.ts'
 import { registerControllerMBeans } from './controller-mbeans.ts'
-import { internalSasl } from './listener-security.ts'
+import { readListenerTls, sessionSecurityOf } from './listener-security.ts'
 import { claimLogDirectory } from './log-directory.ts'
 import { newUuid } from './new-uuid.ts'
 import { initialCredentialsOf, withCredentials } from './node-credentials.ts'
 import type { NodeOptions, RunningNode } from './node-options.ts'
 import { RequestLoop } from './request-loop.ts'
-import { readTlsIdentity } from './security-files.ts'
+import { watchCertificates } from './watch-certificates.ts'
 
 /**
  * The controller keeps two metadata snapshots, and deletes the part of the log before the older one. Only
@@ -67,10 +67,11 @@ async function open(
   options: NodeOptions,
   { logger, resources }: { readonly logger: Logger; readonly resources: DisposableStack },
 ): Promise<RunningNode> {
-  const runtime = withCredentials(listenRuntime, options)
+  const runtime = withCredentials(listenRuntime, 'controller', options)
   const sources = { static: options.configs, dynamicDefault: new Map(), dynamic: new Map() }
   const configs = brokerConfigsFrom(sources)
   const { security } = options
+  const settings = securitySettingsFrom(sources)
   claimLogDirectory(runtime, options)
   const logs = LogManager.open({
     directory: options.dataDirectory,
@@ -135,20 +136,19 @@ async function open(
   const services = servicesFor(controller, configs, {
     runtime,
     staticConfigs: options.configs,
-    tokenSettings: securitySettingsFrom(sources).tokens,
+    tokenSettings: settings.tokens,
     // A single controller does not know its port until its listener is open.
     voters: () =>
       options.controllers.map((voter) =>
         voter.nodeId === options.nodeId ? { ...voter, port: ownPort } : voter,
       ),
   })
+  const definition = security?.controller ?? { name: CONTROLLER_LISTENER, protocol: 'PLAINTEXT' }
+  const context = { settings, security, access: null, image: controller.image, clock: runtime.clock, logger }
   const processor = new RequestLoop({
     handlers: controllerTable,
-    listener: CONTROLLER_LISTENER,
-    security:
-      security === null
-        ? NO_SECURITY
-        : { ...NO_SECURITY, sasl: internalSasl(security, { clock: runtime.clock, logger }) },
+    listener: definition.name,
+    security: sessionSecurityOf(definition, context),
     release: NEWEST_RELEASE,
     services,
     logger: logger.child('requests'),
@@ -160,23 +160,22 @@ async function open(
     host: options.host,
     port: options.port,
     maxRequestBytes: configs.socketRequestMaxBytes,
-    maxBytesBeforeAuthentication:
-      security === null ? undefined : securitySettingsFrom(sources).maxBytesBeforeAuthentication,
+    maxBytesBeforeAuthentication: usesSasl(definition.protocol)
+      ? settings.maxBytesBeforeAuthentication
+      : undefined,
     maxIdleMs: configs.connectionsMaxIdleMs,
     limits: () => configs,
-    tls:
-      security?.internal.protocol === 'SASL_SSL'
-        ? { identity: readTlsIdentity(securitySettingsFrom(sources)), clientAuth: 'none' }
-        : null,
+    tls: readListenerTls(definition, context),
     processor,
   })
   if (options.mbeans !== undefined) {
-    options.mbeans.addListener(CONTROLLER_LISTENER, listener, processor.authentications)
+    options.mbeans.addListener(definition.name, listener, processor.authentications)
     registerControllerMBeans(options.mbeans, controller, runtime.clock)
   }
   const port = await listener.open()
   ownPort = port
   resources.defer(() => listener.close())
+  resources.defer(watchCertificates(listener, definition, context))
   controller.start()
   resources.defer(() => quorum.stop())
   return {

@@ -6,11 +6,13 @@ import { randomBytes, X509Certificate } from 'node:crypto'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
+import { isIpAddress } from '../base/ip-address.ts'
 import { DAY_MS } from '../base/units.ts'
 import { SECURITY_FOLDER } from '../cluster/data-directory.ts'
-import type { ClusterSecurity, ListenerSettings, SecurityProtocol } from '../cluster/node-security.ts'
+import type { ClusterSecurity, SecurityProtocol } from '../cluster/node-security.ts'
 import { type Certificate, createAuthority, createCertificate, toKeyStore } from '../security/certificates.ts'
 import { toTrustStore } from '../security/trust-store.ts'
+import type { ListenerLayout } from './listener-layout.ts'
 
 /** A certificate is replaced this long before it expires. */
 const RENEWAL_MS = 30 * DAY_MS
@@ -25,39 +27,42 @@ const INTERNAL_USER = 'loupe-internal'
 /** Creates the missing files. `dataDirectory` is the directory of the cluster. */
 export function prepareSecurity(options: {
   readonly dataDirectory: string
-  readonly protocol: Exclude<SecurityProtocol, 'PLAINTEXT'>
-  readonly listeners: readonly ListenerSettings[]
-  readonly internalProtocol: 'SASL_PLAINTEXT' | 'SASL_SSL'
+  readonly layout: ListenerLayout
 }): ClusterSecurity {
+  const { layout } = options
   const folder = path.resolve(options.dataDirectory, SECURITY_FOLDER)
   fs.mkdirSync(folder, { recursive: true, mode: 0o700 })
   const files = new SecretFiles(folder)
   const passwords = files.passwords()
   const authority = files.certificate('ca', (nowMs) => createAuthority('Loupe development CA', nowMs))
-  const advertised = options.listeners.flatMap(({ advertisedHost }) => advertisedHost ?? [])
+  const advertised = layout.listeners.flatMap(({ advertisedHost }) => advertisedHost ?? [])
   const hosts = [...new Set(['localhost', '127.0.0.1', '::1', os.hostname(), ...advertised])]
-  files.certificate('broker', (nowMs) => createCertificate(authority, { commonName: 'broker', hosts, nowMs }))
+  files.certificate(
+    'broker',
+    (nowMs) => createCertificate(authority, { commonName: 'broker', hosts, nowMs }),
+    advertised,
+  )
   const admin = files.certificate('admin', (nowMs) =>
     createCertificate(authority, { commonName: ADMIN, hosts: [], nowMs }),
   )
   const password = passwords.admin
   files.write('truststore.p12', toTrustStore(authority.certificate, password))
   files.write('admin.p12', toKeyStore(admin, authority.certificate, password))
-  files.write('kcat.conf', kcatConfig(options.protocol, password, folder))
+  files.write('kcat.conf', kcatConfig(layout.protocol, password, folder))
   const client = { username: ADMIN, password, authority: authority.certificate, ...admin }
   return {
     client: {
       ...client,
-      propertiesFile: files.write('client.properties', clientProperties(options.protocol, password, folder)),
+      propertiesFile: files.write('client.properties', clientProperties(layout.protocol, password, folder)),
     },
     security: {
-      protocol: options.protocol,
-      listeners: options.listeners,
+      ...layout,
       internal: {
-        protocol: options.internalProtocol,
-        port: 0,
         username: INTERNAL_USER,
         password: passwords.internal,
+        tls: [layout.interBroker.protocol, layout.controller.protocol].includes('SSL')
+          ? createInternalCertificate()
+          : undefined,
       },
       users: { [ADMIN]: password },
     },
@@ -74,6 +79,22 @@ export function prepareSecurity(options: {
       'ssl.truststore.location': path.join(folder, 'ca.pem'),
     },
   }
+}
+
+/** The certificate stays in memory. It has its own CA, so that the certificate of a client cannot replace it. */
+function createInternalCertificate() {
+  const nowMs = Date.now()
+  const authority = createAuthority('Loupe internal CA', nowMs)
+  const { key, certificate } = createCertificate(authority, { commonName: INTERNAL_USER, hosts: [], nowMs })
+  return { pem: key + certificate, authority: authority.certificate }
+}
+
+/** False if the certificate expires soon, or does not contain one of the hosts. */
+function isUsable(certificate: X509Certificate, hosts: readonly string[]): boolean {
+  return (
+    Date.parse(certificate.validTo) - Date.now() > RENEWAL_MS &&
+    hosts.every((host) => (isIpAddress(host) ? certificate.checkIP(host) : certificate.checkHost(host)))
+  )
 }
 
 /** The files in the security folder. */
@@ -105,15 +126,15 @@ class SecretFiles {
    * Returns the stored certificate, or creates it. `NAME.pem` contains the key and the certificate. The key of the CA is
    * in its own file, because clients receive `ca.pem`.
    */
-  certificate(name: string, create: (nowMs: number) => Certificate): Certificate {
+  certificate(
+    name: string,
+    create: (nowMs: number) => Certificate,
+    hosts: readonly string[] = [],
+  ): Certificate {
     const nowMs = Date.now()
     const stored = this.#read(`${name}.pem`)
     const key = this.#read(`${name}.key`)
-    if (
-      stored !== null &&
-      key !== null &&
-      Date.parse(new X509Certificate(stored).validTo) - nowMs > RENEWAL_MS
-    ) {
+    if (stored !== null && key !== null && isUsable(new X509Certificate(stored), hosts)) {
       return { key, certificate: new X509Certificate(stored).toString() }
     }
     const newCertificate = create(nowMs)

@@ -1,25 +1,35 @@
 /** Creates the security settings of listeners from the options and configs of a node. */
+import { assert } from '../base/assert.ts'
 import type { Clock } from '../base/clock.ts'
 import type { Logger } from '../base/logger.ts'
-import type { ListenerSettings, NodeSecurity } from '../cluster/node-security.ts'
+import type { TlsServerOptions } from '../base/network.ts'
+import {
+  INTERNAL_LISTENER,
+  type NodeListener,
+  type NodeSecurity,
+  usesSasl,
+  usesTls,
+} from '../cluster/node-security.ts'
 import type { BrokerSecuritySettings } from '../config/security-settings.ts'
 import { NO_SECURITY, type SessionSecurity } from '../handlers/session.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { AccessControl, type Audit } from '../security/access-control.ts'
 import { loginWithToken } from '../security/delegation-tokens.ts'
 import { parsePrincipalMapping } from '../security/principal-mapping.ts'
-import type { SaslSettings } from '../security/sasl/authentication.ts'
 import type { SaslMechanism, SaslMechanisms } from '../security/sasl/mechanism.ts'
 import { oauthBearerMechanism } from '../security/sasl/oauthbearer.ts'
 import { plainMechanism } from '../security/sasl/plain.ts'
 import { type FindScramLogin, SCRAM_MECHANISMS, scramMechanism } from '../security/sasl/scram.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
-import { tokenKeysFrom } from './security-files.ts'
+import { readTlsIdentity, tokenKeysFrom } from './security-files.ts'
 
 interface SecurityContext {
   readonly clock: Clock
   readonly logger: Logger
   readonly settings: BrokerSecuritySettings
+  readonly security: NodeSecurity | null
+  readonly image: ClusterImage
+  readonly access: AccessControl | null
 }
 
 /**
@@ -46,58 +56,69 @@ export function createAccessControl(
   )
 }
 
-/** The SASL settings of the internal listener and of the controller's listener. They accept only the internal user. */
-export function internalSasl(
-  { internal }: NodeSecurity,
-  context: Omit<SecurityContext, 'settings'>,
-): SaslSettings {
-  const users = new Map([[internal.username, internal.password]])
-  return {
-    ...context,
-    mechanisms: new Map([['PLAIN', plainMechanism(users)]]),
-    maxReauthMs: () => 0,
-    failureDelayMs: 0,
-  }
+/** Returns true if the listener does not accept clients. */
+function isOnlyForNodes({ name }: NodeListener, security: NodeSecurity | null): boolean {
+  return name === INTERNAL_LISTENER || name === security?.controller.name
 }
 
-/** The security settings for the clients of a listener. @throws KafkaError INVALID_CONFIG. */
-export function clientSecurity(
-  { protocol }: Pick<ListenerSettings, 'protocol'>,
-  context: SecurityContext & {
-    readonly security: NodeSecurity | null
-    readonly image: ClusterImage
-    readonly access: AccessControl | null
-  },
-): SessionSecurity {
-  const { settings, security, access } = context
+/** Returns how a listener authenticates its connections. @throws KafkaError INVALID_CONFIG. */
+export function sessionSecurityOf(listener: NodeListener, context: SecurityContext): SessionSecurity {
+  const { settings, security, access, clock, logger } = context
   if (security === null) return { ...NO_SECURITY, access }
-  const isSasl = protocol === 'SASL_PLAINTEXT' || protocol === 'SASL_SSL'
+  const { username, password } = security.internal
+  const isPrivate = isOnlyForNodes(listener, security)
+  const acceptsNodes = isPrivate || listener.name === security.interBroker.name
+  const users = new Map(isPrivate ? [] : Object.entries(security.users))
+  if (acceptsNodes) users.set(username, password)
+  const mapPrincipal = parsePrincipalMapping(settings.principalMappingRules)
   return {
     access,
-    mapPrincipal: parsePrincipalMapping(settings.principalMappingRules),
-    sasl: isSasl
+    mapPrincipal: (name) => (acceptsNodes && name === `CN=${username}` ? username : mapPrincipal(name)),
+    sasl: usesSasl(listener.protocol)
       ? {
-          clock: context.clock,
-          logger: context.logger,
-          mechanisms: mechanismsOf(settings, security, context),
-          maxReauthMs: () => settings.maxReauthMs,
+          clock,
+          logger,
+          mechanisms: mechanismsOf(isPrivate ? ['PLAIN'] : settings.saslMechanisms, users, context),
+          maxReauthMs: (user) => (user === username ? 0 : settings.maxReauthMs),
           failureDelayMs: settings.failedAuthenticationDelayMs,
         }
       : null,
   }
 }
 
+/** Reads the certificates of a listener. Null without TLS. @throws KafkaError INVALID_CONFIG. */
+export function readListenerTls(
+  listener: NodeListener,
+  { settings, security }: Pick<SecurityContext, 'settings' | 'security'>,
+): Omit<TlsServerOptions, 'onRejected'> | null {
+  if (security === null || !usesTls(listener.protocol)) return null
+  const identity = readTlsIdentity(settings)
+  // As in Kafka, ssl.client.auth does not apply to SASL_SSL (KIP-684).
+  if (usesSasl(listener.protocol)) return { identity, clientAuth: 'none' }
+  const isPrivate = isOnlyForNodes(listener, security)
+  if (!isPrivate && listener.name !== security.interBroker.name)
+    return { identity, clientAuth: settings.clientAuth }
+  assert(security.internal.tls !== undefined, 'nodes that use SSL have a certificate')
+  const { authority } = security.internal.tls
+  return isPrivate
+    ? { identity: { ...identity, trusted: authority }, clientAuth: 'required' }
+    : {
+        identity: { ...identity, trusted: [identity.trusted, authority].join('\n') },
+        clientAuth: settings.clientAuth,
+      }
+}
+
 /** @throws KafkaError INVALID_CONFIG for a mechanism that Loupe does not support. */
 function mechanismsOf(
-  settings: BrokerSecuritySettings,
-  { users }: NodeSecurity,
-  { image, clock }: { readonly image: ClusterImage; readonly clock: Clock },
+  names: readonly string[],
+  users: ReadonlyMap<string, string>,
+  { settings, image, clock }: SecurityContext,
 ): SaslMechanisms {
   const find = scramLogins(image, settings.tokens.secretKey, clock)
   const create = (name: string): SaslMechanism => {
     switch (name) {
       case 'PLAIN':
-        return plainMechanism(new Map(Object.entries(users)))
+        return plainMechanism(users)
       case 'SCRAM-SHA-256':
       case 'SCRAM-SHA-512':
         return scramMechanism(name, find)
@@ -110,7 +131,7 @@ function mechanismsOf(
         )
     }
   }
-  return new Map(settings.saslMechanisms.map((name) => [name, create(name)]))
+  return new Map(names.map((name) => [name, create(name)]))
 }
 
 /** Finds credentials in the metadata image. */

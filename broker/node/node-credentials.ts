@@ -1,21 +1,32 @@
 /** The credentials that a node uses for its own connections, and the credentials of the configured users. */
 import type { Runtime } from '../base/runtime.ts'
-import type { NodeSecurity } from '../cluster/node-security.ts'
-import { securedNetwork } from '../net/secured-network.ts'
+import { type NodeSecurity, usesSasl, usesTls } from '../cluster/node-security.ts'
+import { type ClientAccess, securedNetwork } from '../net/secured-network.ts'
 import { createScramCredential, SCRAM_MECHANISMS, type ScramName } from '../security/sasl/scram.ts'
 import type { UserScramCredentialRecord } from '../wire/generated/user-scram-credential-record.ts'
 import type { NodeOptions } from './node-options.ts'
 import { trustedCertificates } from './security-files.ts'
 
-/** Returns a runtime whose outgoing connections authenticate as the internal user. */
-export function withCredentials(runtime: Runtime, { security, configs }: NodeOptions): Runtime {
-  if (security === null) return runtime
-  const { username, password, protocol } = security.internal
-  const tls = protocol === 'SASL_SSL' ? { trusted: trustedCertificates(configs) } : null
+type Destination = 'interBroker' | 'controller'
+
+/** Returns the credentials of the internal user for a listener, or null for a cluster without security. */
+export function nodeAccessTo(
+  destination: Destination,
+  { security, configs }: Pick<NodeOptions, 'security' | 'configs'>,
+): ClientAccess | null {
+  if (security === null) return null
+  const { protocol } = security[destination]
+  const { username, password, tls } = security.internal
   return {
-    ...runtime,
-    network: securedNetwork(runtime, { sasl: { mechanism: 'PLAIN', username, password }, tls }),
+    sasl: usesSasl(protocol) ? { mechanism: 'PLAIN', username, password } : null,
+    tls: usesTls(protocol) ? { trusted: trustedCertificates(configs), ...(tls && { pem: tls.pem }) } : null,
   }
+}
+
+/** Returns a runtime whose outgoing connections authenticate as the internal user. */
+export function withCredentials(runtime: Runtime, destination: Destination, options: NodeOptions): Runtime {
+  const access = nodeAccessTo(destination, options)
+  return access === null ? runtime : { ...runtime, network: securedNetwork(runtime, access) }
 }
 
 /** Creates SCRAM credentials for the configured users. */

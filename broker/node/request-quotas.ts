@@ -3,6 +3,7 @@ import type { Clock } from '../base/clock.ts'
 import type { Session } from '../handlers/session.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import type { ClientQuotaName, ClientQuotas } from '../quota/client-quotas.ts'
+import { CLUSTER_NAME } from '../security/acl.ts'
 import { addPartitionsToTxn } from '../wire/generated/add-partitions-to-txn.ts'
 import { type CreatePartitionsRequest, createPartitions } from '../wire/generated/create-partitions.ts'
 import { type CreateTopicsRequest, createTopics } from '../wire/generated/create-topics.ts'
@@ -51,8 +52,15 @@ export class RequestQuotas {
   readonly #quotas: ClientQuotas
   readonly #clock: Pick<Clock, 'monotonicMs'>
   readonly #image: ClusterImage
+  readonly #internalUser: string | undefined
 
-  constructor(quotas: ClientQuotas, clock: Pick<Clock, 'monotonicMs'>, image: ClusterImage) {
+  /** @param internalUser has no quotas; undefined in a cluster without security. */
+  constructor(
+    { quotas, image }: { readonly quotas: ClientQuotas; readonly image: ClusterImage },
+    clock: Pick<Clock, 'monotonicMs'>,
+    internalUser: string | undefined,
+  ) {
+    this.#internalUser = internalUser
     this.#quotas = quotas
     this.#clock = clock
     this.#image = image
@@ -65,8 +73,9 @@ export class RequestQuotas {
 
   /** Starts to measure a request. Null for inter-broker requests. @throws KafkaError THROTTLING_QUOTA_EXCEEDED. */
   begin(measured: MeasuredRequest): Measurement | null {
-    if (isFromBroker(measured)) return null
     const { key, version, session, clientId } = measured
+    if (session.principal.name === this.#internalUser) return null
+    if (isFromBroker(measured) && session.authorize('CLUSTER_ACTION', 'CLUSTER', CLUSTER_NAME)) return null
     const client = { user: session.principal.name, clientId }
     const record = (name: ClientQuotaName, value: number) => this.#quotas.record(name, client, value)
     const strictVersion = STRICT_VERSIONS.get(key)

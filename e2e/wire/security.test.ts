@@ -304,13 +304,13 @@ describe('TLS between brokers', () => {
       const hosts = ['127.0.0.1']
       const next = createCertificate(issuer, { commonName: 'next', hosts, nowMs: Date.now() })
       fs.writeFileSync(path.join(securityFolder, 'broker.pem'), `${next.key}${next.certificate}`)
-      const [host, port] = (secured.bootstrap.split(',')[0] ?? '').split(':')
-      const nameOfBroker = () =>
+      const [node] = secured.supervisor.brokers
+      const nameAt = (port = 0) =>
         new Promise<unknown>((resolve, reject) => {
           const socket = tls.connect(
             {
-              host: host ?? '',
-              port: Number(port),
+              host: '127.0.0.1',
+              port,
               ca: client.authority,
               cert: client.certificate,
               key: client.key,
@@ -323,7 +323,7 @@ describe('TLS between brokers', () => {
           socket.on('error', reject)
         })
       const endMs = Date.now() + scaledMs(30_000)
-      while ((await nameOfBroker()) !== 'next') {
+      while ((await nameAt(node?.port)) !== 'next' || (await nameAt(node?.quorumPort)) !== 'next') {
         expect(Date.now()).toBeLessThan(endMs)
         await producer.send({ topic: 'replicated', acks: -1, messages: [{ value: 'x'.repeat(10_000) }] })
       }

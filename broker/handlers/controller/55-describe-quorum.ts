@@ -2,7 +2,7 @@ import { METADATA_TOPIC } from '../../metadata/metadata-batches.ts'
 import { describeQuorum } from '../../wire/generated/describe-quorum.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import { ZERO_UUID } from '../../wire/reader.ts'
-import { CONTROLLER_LISTENER, controllerHandler } from './services.ts'
+import { controllerHandler } from './services.ts'
 
 const UNKNOWN = -1
 
@@ -13,7 +13,7 @@ const UNKNOWN = -1
 export const controllerDescribeQuorumHandler = controllerHandler({
   api: describeQuorum,
   versions: { min: 0, max: 2 },
-  handle(_request, { services }) {
+  handle(_request, { services, session }) {
     const { controller, clock } = services
     const { quorum } = controller
     if (!quorum.isLeader) throw new KafkaError('NOT_LEADER_OR_FOLLOWER')
@@ -61,7 +61,7 @@ export const controllerDescribeQuorumHandler = controllerHandler({
       ],
       nodes: services.voters().map(({ nodeId, host, port }) => ({
         nodeId,
-        listeners: [{ name: CONTROLLER_LISTENER, host, port }],
+        listeners: [{ name: session.listener, host, port }],
       })),
     }
   },

@@ -12,9 +12,6 @@ export interface VoterAddress {
   readonly port: number
 }
 
-/** Name of the listener for voters and brokers. */
-export const CONTROLLER_LISTENER = 'CONTROLLER'
-
 /** The services that handlers of the controller's listener use. */
 export interface ControllerServices {
   readonly controller: Controller

@@ -17,7 +17,7 @@ import {
 export interface SaslSettings {
   readonly mechanisms: SaslMechanisms
   /** Maximum lifetime of a session. 0 if it is not limited. connections.max.reauth.ms */
-  readonly maxReauthMs: () => number
+  readonly maxReauthMs: (username: string) => number
   /** Delay before the response to a failed authentication. connection.failed.authentication.delay.ms */
   readonly failureDelayMs: number
   readonly clock: Clock
@@ -117,9 +117,9 @@ export class SaslAuthentication {
   }
 
   /** Returns the lifetime of the session, or 0 if it is not limited. */
-  #startSession({ expiresAtMs }: SaslIdentity): number {
+  #startSession({ username, expiresAtMs }: SaslIdentity): number {
     const nowMs = this.#settings.clock.nowMs()
-    const maxReauthMs = this.#settings.maxReauthMs()
+    const maxReauthMs = this.#settings.maxReauthMs(username)
     const limits = [
       ...(maxReauthMs > 0 ? [maxReauthMs] : []),
       ...(expiresAtMs === null ? [] : [Math.max(0, expiresAtMs - nowMs)]),
