@@ -15,6 +15,7 @@ export { SECURITY_PROTOCOLS } from './cluster/node-security.ts'
 export { internalAccessTo, runtimeWith } from './internal-access.ts'
 export type { SaslLogin } from './net/sasl-login.ts'
 export { type ClientAccess, securedNetwork } from './net/secured-network.ts'
+export type { PasswordStore } from './node/development-security.ts'
 export {
   type AdditionalListener,
   openLocalCluster,

@@ -17,7 +17,7 @@ import type { Isolation } from './cluster/node-host.ts'
 import type { ClientSettings, SecurityProtocol } from './cluster/node-security.ts'
 import { RACK_AWARE_SELECTOR } from './config/broker-settings.ts'
 import { internalCredentials, runtimeWith } from './internal-access.ts'
-import { prepareSecurity } from './node/development-security.ts'
+import { type PasswordStore, prepareSecurity } from './node/development-security.ts'
 import { type ListenerLayout, listenerLayoutOf } from './node/listener-layout.ts'
 import { newUuid } from './node/new-uuid.ts'
 import { systemClock } from './node/system-clock.ts'
@@ -181,9 +181,11 @@ export function openLocalCluster(options: {
   /** How clients connect. Default: without authentication and encryption. */
   readonly security?: ClusterProtocol | undefined
   readonly listeners?: readonly AdditionalListener[] | undefined
+  /** Keeps the generated passwords. Default: files in the data directory that only the owner can read. */
+  readonly passwordStore?: PasswordStore | undefined
   readonly logLevel?: LogLevel
 }): LocalCluster {
-  const { racks = [] } = options
+  const { racks = [], passwordStore } = options
   const layout = planListeners(options)
   const cluster: LocalCluster = LocalCluster.open({
     brokerCount: options.brokers,
@@ -206,7 +208,7 @@ export function openLocalCluster(options: {
       ...PROFILE_CONFIGS[options.profile],
       ...options.configs,
     },
-    prepareSecurity: layout && ((dataDirectory) => prepareSecurity({ dataDirectory, layout })),
+    prepareSecurity: layout && ((dataDirectory) => prepareSecurity({ dataDirectory, layout, passwordStore })),
     logLevel: options.logLevel ?? 'info',
     clock: systemClock,
     newClusterId: () => newUuid(systemRandom),

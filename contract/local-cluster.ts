@@ -107,7 +107,7 @@ export const LocalClusterStatus = z.object({
   bootstrapServers: z.string(),
   /** The URL of the schema registry; null while it is not running. */
   schemaRegistry: z.string().nullable(),
-  /** The folder with `client.properties`, `ca.pem` and `passwords`; null for a cluster without security. */
+  /** The folder with `client.properties`, `kcat.conf` and `ca.pem`; null for a cluster without security. */
   securityFolder: z.string().nullable(),
   dataDirectory: z.string(),
   isEphemeral: z.boolean(),
@@ -254,6 +254,12 @@ export const localCluster = {
     doc: 'Restarts the cluster with or without TLS, SASL and ACLs, and saves this setting. The data stays.',
     input: z.object({ isSecured: z.boolean() }),
     output: LocalClusterStatus,
+    errors: ['cluster-error'],
+  }),
+  adminPassword: query({
+    doc: 'The generated password of the user admin, for the clipboard. The page must not show or keep it.',
+    input: z.object({}),
+    output: z.object({ password: z.string() }),
     errors: ['cluster-error'],
   }),
   demo: mutation({

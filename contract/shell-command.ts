@@ -11,3 +11,9 @@ export function commandConfigOf(securityFolder: string | undefined): readonly st
 function quote(text: string): string {
   return /^[\w.,:=/@%+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`
 }
+
+/** Returns the options of kcat for a secured cluster, each as shell text. The file of the local cluster contains no password. */
+export function kcatOptionsOf(securityFolder: string): readonly string[] {
+  const file = shellCommand(['-F', `${securityFolder}/kcat.conf`])
+  return securityFolder === '.' ? [file] : [file, '-X sasl.password="$KAFKA_PASSWORD"']
+}

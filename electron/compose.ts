@@ -111,6 +111,7 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
     onPortsMoved: (move) => options.printNotice(portsMovedLine(move)),
     brokerCount: () => options.brokerCount ?? settings.value.localBrokerCount,
     isSecured: settings.value.isLocalClusterSecured,
+    passwordStore: secrets.clusterPasswords,
     onSecured: (isLocalClusterSecured) => void settings.update({ isLocalClusterSecured }),
     isDemoEnabled: options.isDemoAllowed && settings.value.demoData,
     startRegistry: (cluster) => startRegistry({ ...registrySettingsOf(cluster), port: null }),

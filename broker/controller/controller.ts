@@ -53,7 +53,7 @@ export interface ControllerSettings {
   readonly release: KafkaRelease
   /** Static configs. They are the same on every node of the cluster. */
   readonly staticConfigs: ReadonlyMap<string, string>
-  /** SCRAM credentials of the configured users. The controller stores them if the users have no credentials. */
+  /** SCRAM credentials of the configured users. The controller stores them unless a client has set others. */
   readonly initialCredentials: readonly UserScramCredentialRecord[]
 }
 
@@ -141,7 +141,7 @@ export class Controller implements QuorumListener {
         records: [
           ...initialFeatureRecords(image, this.settings.release),
           ...this.settings.initialCredentials
-            .filter((credential) => image.security.credential(credential) === undefined)
+            .filter((credential) => isMissingOrOutdated(image, credential))
             .map((credential) => ({ type: 'UserScramCredentialRecord' as const, ...credential })),
         ],
         response: null,
@@ -241,4 +241,13 @@ export class Controller implements QuorumListener {
       this.#inBackground((image) => fenceBroker(image, brokerId, this.policy()), `fencing broker ${brokerId}`)
     }
   }
+}
+
+/** A stored credential with the same salt and another key belongs to an earlier configured password. */
+function isMissingOrOutdated({ security }: ClusterImage, configured: UserScramCredentialRecord): boolean {
+  const stored = security.credential(configured)
+  return (
+    stored === undefined ||
+    (stored.salt.equals(configured.salt) && !stored.storedKey.equals(configured.storedKey))
+  )
 }

@@ -126,7 +126,7 @@ async function open(
         : null,
       staticConfigs: options.configs,
       release: options.release,
-      initialCredentials: await initialCredentialsOf(security),
+      initialCredentials: await initialCredentialsOf(options),
     },
     quorum,
     logger: logger.child('controller'),

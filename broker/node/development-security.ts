@@ -22,18 +22,29 @@ const PASSWORD_BYTES = 18
 /** The super user. */
 const ADMIN = 'admin'
 
+/** Clients read the password from this environment variable if it is not in their file. */
+const PASSWORD_VARIABLE = 'KAFKA_PASSWORD'
+
 const INTERNAL_USER = 'loupe-internal'
+
+/** Keeps the generated passwords of a cluster, as one text. */
+export interface PasswordStore {
+  read(): string | null
+  write(passwords: string): void
+}
 
 /** Creates the missing files. `dataDirectory` is the directory of the cluster. */
 export function prepareSecurity(options: {
   readonly dataDirectory: string
   readonly layout: ListenerLayout
+  /** With a store, no file contains a password. */
+  readonly passwordStore?: PasswordStore | undefined
 }): ClusterSecurity {
-  const { layout } = options
+  const { layout, passwordStore } = options
   const folder = path.resolve(options.dataDirectory, SECURITY_FOLDER)
   fs.mkdirSync(folder, { recursive: true, mode: 0o700 })
   const files = new SecretFiles(folder)
-  const passwords = files.passwords()
+  const passwords = files.passwords(passwordStore)
   const authority = files.certificate('ca', (nowMs) => createAuthority('Loupe development CA', nowMs))
   const advertised = layout.listeners.flatMap(({ advertisedHost }) => advertisedHost ?? [])
   const hosts = [...new Set(['localhost', '127.0.0.1', '::1', os.hostname(), ...advertised])]
@@ -48,12 +59,16 @@ export function prepareSecurity(options: {
   const password = passwords.admin
   files.write('truststore.p12', toTrustStore(authority.certificate, password))
   files.write('admin.p12', toKeyStore(admin, authority.certificate, password))
-  files.write('kcat.conf', kcatConfig(layout.protocol, password, folder))
+  const filePassword = passwordStore === undefined ? password : null
+  files.write('kcat.conf', kcatConfig(layout.protocol, filePassword, folder))
   const client = { username: ADMIN, password, authority: authority.certificate, ...admin }
   return {
     client: {
       ...client,
-      propertiesFile: files.write('client.properties', clientProperties(layout.protocol, password, folder)),
+      propertiesFile: files.write(
+        'client.properties',
+        clientProperties(layout.protocol, filePassword, folder),
+      ),
     },
     security: {
       ...layout,
@@ -113,12 +128,21 @@ class SecretFiles {
     return file
   }
 
-  /** Returns the passwords that were generated at the first start. */
-  passwords(): { readonly admin: string; readonly internal: string; readonly tokens: string } {
+  /** Returns the saved passwords, or creates them. Moves the passwords of the file to the store, if there is one. */
+  passwords(store: PasswordStore | undefined): {
+    readonly admin: string
+    readonly internal: string
+    readonly tokens: string
+  } {
     const newPassword = () => randomBytes(PASSWORD_BYTES).toString('base64url')
     const [admin = newPassword(), internal = newPassword(), tokens = newPassword()] =
-      this.#read('passwords')?.split('\n') ?? []
-    this.write('passwords', [admin, internal, tokens].join('\n'))
+      (this.#read('passwords') ?? store?.read())?.split('\n') ?? []
+    const text = [admin, internal, tokens].join('\n')
+    if (store === undefined) this.write('passwords', text)
+    else {
+      if (text !== store.read()) store.write(text)
+      fs.rmSync(path.join(this.#folder, 'passwords'), { force: true })
+    }
     return { admin, internal, tokens }
   }
 
@@ -152,17 +176,24 @@ class SecretFiles {
   }
 }
 
-/** The settings for Kafka's Java client. It reads PEM files since 2.7. */
-function clientProperties(protocol: SecurityProtocol, password: string, folder: string): string {
+/** The settings for Kafka's Java client. It reads PEM files since 2.7, and environment variables since 3.5 (KIP-887). */
+function clientProperties(protocol: SecurityProtocol, password: string | null, folder: string): string {
   const file = (name: string) => path.join(folder, name).replaceAll('\\', '/')
   const isSasl = protocol !== 'SSL'
   const login = 'org.apache.kafka.common.security.scram.ScramLoginModule'
   return [
+    ...(password === null
+      ? [
+          `# Set the environment variable ${PASSWORD_VARIABLE}. Requires Kafka 3.5 or later.`,
+          'config.providers=env',
+          'config.providers.env.class=org.apache.kafka.common.config.provider.EnvVarConfigProvider',
+        ]
+      : []),
     `security.protocol=${protocol}`,
     ...(isSasl
       ? [
           'sasl.mechanism=SCRAM-SHA-512',
-          `sasl.jaas.config=${login} required username="${ADMIN}" password="${password}";`,
+          `sasl.jaas.config=${login} required username="${ADMIN}" password="${password ?? `\${env:${PASSWORD_VARIABLE}}`}";`,
         ]
       : ['ssl.keystore.type=PEM', `ssl.keystore.location=${file('admin.pem')}`]),
     ...(protocol === 'SASL_PLAINTEXT'
@@ -173,13 +204,19 @@ function clientProperties(protocol: SecurityProtocol, password: string, folder: 
 }
 
 /** The settings for librdkafka, for `kcat -F`. */
-function kcatConfig(protocol: SecurityProtocol, password: string, folder: string): string {
+function kcatConfig(protocol: SecurityProtocol, password: string | null, folder: string): string {
   return [
     `security.protocol=${protocol}`,
     `ssl.ca.location=${path.join(folder, 'ca.pem')}`,
     ...(protocol === 'SSL'
       ? ['certificate', 'key'].map((part) => `ssl.${part}.location=${path.join(folder, 'admin.pem')}`)
-      : ['sasl.mechanism=SCRAM-SHA-512', `sasl.username=${ADMIN}`, `sasl.password=${password}`]),
+      : [
+          'sasl.mechanism=SCRAM-SHA-512',
+          `sasl.username=${ADMIN}`,
+          password === null
+            ? `# Add to the command: -X sasl.password="$${PASSWORD_VARIABLE}"`
+            : `sasl.password=${password}`,
+        ]),
     '',
   ].join('\n')
 }

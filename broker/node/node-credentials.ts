@@ -1,6 +1,6 @@
 /** The credentials that a node uses for its own connections, and the credentials of the configured users. */
 import type { Runtime } from '../base/runtime.ts'
-import { type NodeSecurity, usesSasl, usesTls } from '../cluster/node-security.ts'
+import { usesSasl, usesTls } from '../cluster/node-security.ts'
 import { type ClientAccess, securedNetwork } from '../net/secured-network.ts'
 import { createScramCredential, SCRAM_MECHANISMS, type ScramName } from '../security/sasl/scram.ts'
 import type { UserScramCredentialRecord } from '../wire/generated/user-scram-credential-record.ts'
@@ -29,15 +29,19 @@ export function withCredentials(runtime: Runtime, destination: Destination, opti
   return access === null ? runtime : { ...runtime, network: securedNetwork(runtime, access) }
 }
 
-/** Creates SCRAM credentials for the configured users. */
-export async function initialCredentialsOf(
-  security: NodeSecurity | null,
-): Promise<readonly UserScramCredentialRecord[]> {
+/**
+ * Creates SCRAM credentials for the configured users. The salt of a user is the same at each start of a cluster, so that the
+ * controller can distinguish these credentials from those that a client has set.
+ */
+export async function initialCredentialsOf({
+  security,
+  clusterId,
+}: NodeOptions): Promise<readonly UserScramCredentialRecord[]> {
   const names = Object.keys(SCRAM_MECHANISMS) as ScramName[] // the keys of this object are the names
   const records: UserScramCredentialRecord[] = []
   for (const [name, password] of Object.entries(security?.users ?? {})) {
     for (const mechanism of names) {
-      const credential = await createScramCredential(mechanism, password)
+      const credential = await createScramCredential(mechanism, password, Buffer.from(clusterId + name))
       records.push({ name, mechanism: SCRAM_MECHANISMS[mechanism].id, ...credential })
     }
   }

@@ -1,14 +1,17 @@
 /** Secures the local cluster, and then manages its users, ACLs and quotas. Masks records. */
+import { exec } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
+import { promisify } from 'node:util'
 import type { Page } from '@playwright/test'
 import { scaledMs } from '#broker/testing/time-limits'
 import { NO_CONNECTION_SECURITY } from '#contract/connections'
+import { createFileCipher } from '../../electron/platform/headless/file-cipher.ts'
 import { expect, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
 import { createTopic, withKafkaClient } from '../screens/kafka-client.ts'
 import { bootstrapOf } from '../screens/local-cluster.ts'
-import { saveScreenshot } from '../screens/screenshot.ts'
+import { saveScreenshot, saveScreenshots } from '../screens/screenshot.ts'
 import { goTo, goToAddress, waitForLocalCluster } from '../screens/shell.ts'
 
 test.describe.configure({ mode: 'serial' })
@@ -43,7 +46,7 @@ test('secures the local cluster, keeps its records, and masks them', { tag: '@el
   await expect(page.getByRole('dialog')).toContainText('kcat.conf', {
     timeout: scaledMs(60_000),
   })
-  await saveScreenshot(page, 'security-client')
+  await saveScreenshots(page, 'security-client')
   await page.keyboard.press('Escape')
 
   await goToAddress(page, '/c/local/topics/accounts')
@@ -61,6 +64,22 @@ test('secures the local cluster, keeps its records, and masks them', { tag: '@el
   await expect(row).toContainText('DE0212')
   await goTo(page, 'Schemas')
   await expect(page.getByRole('main')).toContainText('payments-value')
+})
+
+test('connects kcat with the copied commands', async ({ loupe: { page } }) => {
+  await page.context().grantPermissions(['clipboard-read', 'clipboard-write'])
+  await goTo(page, 'Local cluster')
+  await button(page, 'Connect').click()
+  await page.evaluate(() => navigator.clipboard.writeText(''))
+  await button(page, 'Copy command that sets the password').click()
+  const readClipboard = () => page.evaluate(() => navigator.clipboard.readText())
+  await expect.poll(readClipboard).toMatch(/^export KAFKA_PASSWORD=[\w-]{24}$/)
+  const script = `${await readClipboard()}\n${await page.getByRole('dialog').locator('pre').innerText()}`
+  await page.keyboard.press('Escape')
+  const kcat = process.env['LOUPE_KCAT']
+  if (!kcat) return void process.stdout.write('SKIPPED the copied kcat command: kcat is not installed\n')
+  const { stdout } = await promisify(exec)(script.replace(/^kcat/m, `"${kcat}" -m 30`))
+  expect(stdout).toContain('topic "accounts"')
 })
 
 test('imports ACLs, and shows them in the matrix and on the page of a topic', async ({ loupe: { page } }) => {
@@ -200,20 +219,17 @@ test('keeps secrets out of the files and the UI', async ({ loupe: { page, dataDi
     .readdirSync(dataDirectory, { recursive: true, withFileTypes: true })
     .filter((entry) => entry.isFile())
     .map((entry) => path.join(entry.parentPath, entry.name))
-  const passwordFile = files.find((file) => path.basename(file) === 'passwords') ?? ''
-  const secrets = [USER_PASSWORD, ...fs.readFileSync(passwordFile, 'utf8').split('\n')]
+  const stored = fs
+    .readFileSync(path.join(dataDirectory, 'secrets.json'), 'utf8')
+    .matchAll(/"password":\s*"([^"]+)"/g)
+  const cipher = createFileCipher(dataDirectory)
+  const decrypted = await Promise.all(Array.from(stored, ([, text = '']) => cipher.decrypt(text)))
+  const secrets = [...new Set(decrypted.flatMap((text) => text.split('\n')))]
+  expect(secrets).toContain(USER_PASSWORD)
+  expect(secrets).toHaveLength(4) // also the passwords of admin and of the internal user, and the key of delegation tokens
   const hasSecret = (content: Buffer | string) => secrets.some((secret) => content.includes(secret))
-  // The cluster creates these files for its clients. Only the owner can read them.
-  expect(
-    files
-      .filter((file) => hasSecret(readIfPresent(file)))
-      .map((file) => path.basename(file))
-      .sort(),
-  ).toEqual(['client.properties', 'kcat.conf', 'passwords'])
-  const kcatFile = path.join(path.dirname(passwordFile), 'kcat.conf')
-  expect(fs.readFileSync(kcatFile, 'utf8')).toContain('security.protocol=SASL_SSL')
-  if (process.platform !== 'win32') expect(fs.statSync(kcatFile).mode & 0o077).toBe(0)
-  // The reload removes the passwords that this test has typed. The services must not send them back.
+  expect(files.filter((file) => hasSecret(readIfPresent(file)))).toEqual([])
+  // The reload removes the passwords that this test has typed or read. The services must not send them back.
   await page.reload()
   await button(page, 'Edit Shop').click()
   const heap = await heapOf(page)

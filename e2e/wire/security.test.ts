@@ -259,6 +259,12 @@ describe('clients with wrong settings', () => {
     await untilLogged('before it was authenticated')
   })
 
+  it('logs no secret', () => {
+    const secrets = [...fs.readFileSync(securityFile('passwords'), 'utf8').split('\n'), 'PRIVATE KEY']
+    expect(logs()).not.toEqual([])
+    expect(logs().filter((line) => secrets.some((secret) => line.includes(secret)))).toEqual([])
+  })
+
   it('serves other clients while many connections are idle or unfinished', async () => {
     const [host, port] = (servers('SSL').split(',')[0] ?? '').split(':')
     const idle = Array.from({ length: 2_000 }, () => net.connect(Number(port), host))

@@ -1,18 +1,22 @@
 /**
- * Stores the passwords of connections encrypted on disk. They are decrypted once and stay in the memory of this process,
- * because every new Kafka client needs them.
+ * Stores the passwords of connections and of the local cluster encrypted on disk. They are decrypted once and stay in the
+ * memory of this process, because every new Kafka client needs them.
  */
 import path from 'node:path'
 import { z } from 'zod'
+import type { PasswordStore } from '#broker'
 import { describeError, type Logger } from '#broker/base/logger'
 import { ConnectionSecrets, SecretName } from '#contract/connections'
-import type { ConnectionId } from '#contract/values'
+import { ConnectionId } from '#contract/values'
 import type { SecretCipher } from '../platform/platform.ts'
 import { JsonStore } from './json-store.ts'
 
 /** Encrypted secrets by connection id and name. */
 const Encrypted = z.record(z.string(), z.partialRecord(SecretName, z.string()))
 type Encrypted = z.infer<typeof Encrypted>
+
+/** No connection has this id. */
+const CLUSTER_PASSWORDS = ConnectionId.parse('local-cluster-passwords')
 
 export class SecretStore {
   readonly #store: JsonStore<Encrypted>
@@ -49,6 +53,21 @@ export class SecretStore {
     return this.#secrets.get(id) ?? {}
   }
 
+  /** The passwords of the local cluster. If they cannot be saved, the next start of the app creates new ones. */
+  get clusterPasswords(): PasswordStore {
+    return {
+      read: () => this.get(CLUSTER_PASSWORDS).password ?? null,
+      write: (password) => {
+        this.#secrets.set(CLUSTER_PASSWORDS, { password })
+        this.put(CLUSTER_PASSWORDS, { password }).catch((error: unknown) =>
+          this.#logger.warn('the passwords of the local cluster cannot be saved', {
+            error: describeError(error),
+          }),
+        )
+      },
+    }
+  }
+
   /** Replaces the given secrets. An empty secret is removed. */
   async put(id: ConnectionId, changes: ConnectionSecrets): Promise<void> {
     if (Object.keys(changes).length === 0) return
@@ -57,8 +76,8 @@ export class SecretStore {
       name,
       await this.#cipher.encrypt(secret ?? ''),
     ])
-    const encrypted: unknown = { ...this.#store.value, [id]: Object.fromEntries(await Promise.all(entries)) }
-    this.#store.save(Encrypted.parse(encrypted))
+    const encrypted: unknown = Object.fromEntries(await Promise.all(entries))
+    this.#store.save(Encrypted.parse({ ...this.#store.value, [id]: encrypted }))
     this.#secrets.set(id, secrets)
   }
 

@@ -19,7 +19,7 @@ function clusterCalls(
   context: FakeContext,
 ): Pick<
   LocalClusterArea,
-  'status' | 'watch' | 'start' | 'stop' | 'reset' | 'secure' | 'demo' | 'traffic' | 'logs'
+  'status' | 'watch' | 'start' | 'stop' | 'reset' | 'secure' | 'adminPassword' | 'demo' | 'traffic' | 'logs'
 > {
   const { cluster, notifier } = context
   return {
@@ -58,6 +58,7 @@ function clusterCalls(
       return statusOf(context)
     },
     secure: () => Promise.reject(new AppError('cluster-error', 'The preview has no security.')),
+    adminPassword: () => Promise.reject(new AppError('cluster-error', 'The preview has no security.')),
     demo: async ({ isEnabled }) => {
       cluster.isDemoEnabled = isEnabled
       notifier.notify()

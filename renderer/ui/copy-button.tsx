@@ -4,7 +4,8 @@ import { copyText } from '../lib/clipboard.ts'
 import { IconButton } from './button.tsx'
 
 export interface CopyButtonProps {
-  readonly text: string
+  /** A function loads the text after the click. Use it for secrets. */
+  readonly text: string | (() => Promise<string>)
   /** The text after `Copy` in the label, for example `bootstrap servers`. */
   readonly what: string
   readonly isSmall?: boolean
@@ -24,7 +25,8 @@ export function CopyButton({ text, what, isSmall }: CopyButtonProps) {
       isSmall={isSmall === true}
       icon={outcome === 'done' ? <Check size={13} /> : <Copy size={13} />}
       onClick={() => {
-        void copyText(text).then((isCopied) => setOutcome(isCopied ? 'done' : 'failed'))
+        const copied = typeof text === 'string' ? copyText(text) : text().then(copyText, () => false) // the label shows the failure
+        void copied.then((isCopied) => setOutcome(isCopied ? 'done' : 'failed'))
       }}
     />
   )

@@ -66,15 +66,22 @@ export function scramKeys(name: ScramName, saltedPassword: Buffer): { storedKey:
 }
 
 /** Creates a credential with a random salt. */
-export async function createScramCredential(name: ScramName, password: string): Promise<ScramCredential> {
-  const { saltedPassword, ...rest } = await saltPassword(name, password)
+export async function createScramCredential(
+  name: ScramName,
+  password: string,
+  salt?: Buffer,
+): Promise<ScramCredential> {
+  const { saltedPassword, ...rest } = await saltPassword(name, password, salt)
   return { ...rest, ...scramKeys(name, saltedPassword) }
 }
 
-/** Hashes a password with a random salt, as a client does before it sends a new password to the broker. */
-export async function saltPassword(name: ScramName, password: string) {
+/** Hashes a password with a salt, as a client does before it sends a new password to the broker. */
+export async function saltPassword(
+  name: ScramName,
+  password: string,
+  salt: Buffer = randomBytes(SALT_BYTES),
+) {
   const { hash, keyBytes } = SCRAM_MECHANISMS[name]
-  const salt = randomBytes(SALT_BYTES)
   const iterations = SCRAM_ITERATIONS.min
   const saltedPassword = await promisify(pbkdf2)(password.normalize('NFKC'), salt, iterations, keyBytes, hash)
   return { salt, iterations, saltedPassword }

@@ -25,6 +25,8 @@ export function createKeychainCipher(dataDirectory: string): SecretCipher {
 
 /** On Linux without a keyring, Electron would use a fixed password that every program knows. */
 async function hasKeychain(): Promise<boolean> {
+  // ELECTRON_OVERRIDE_DIST_PATH can select an older runtime without the asynchronous API.
+  if (typeof safeStorage.isAsyncEncryptionAvailable !== 'function') return false
   if (!(await safeStorage.isAsyncEncryptionAvailable())) return false
   return process.platform !== 'linux' || safeStorage.getSelectedStorageBackend() !== 'basic_text'
 }

@@ -12,6 +12,7 @@ import {
   type LocalCluster,
   NodeStartError,
   openLocalCluster,
+  type PasswordStore,
   type PortMove,
   type RunningRegistry,
 } from '#broker'
@@ -48,6 +49,7 @@ export interface ClusterHostOptions {
   readonly isDemoEnabled: boolean
   /** Whether the cluster starts with TLS, SASL and ACLs. Default: false. */
   readonly isSecured?: boolean
+  readonly passwordStore?: PasswordStore
   /** Called when `setSecured` has changed the setting. */
   readonly onSecured?: (isSecured: boolean) => void
 }
@@ -291,6 +293,7 @@ export class ClusterHost {
       ephemeral: this.#options.isEphemeral,
       profile: 'fast',
       security: this.#isSecured ? 'sasl_ssl' : undefined,
+      passwordStore: this.#options.passwordStore,
     })
     cluster.onChange(() => this.#notify())
     return cluster

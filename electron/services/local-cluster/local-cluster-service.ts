@@ -94,6 +94,11 @@ export function createLocalClusterService(
       await host.setSecured(isSecured)
       return status()
     },
+    adminPassword: async () => {
+      const password = host.cluster?.options.client?.password
+      if (password === undefined) throw new AppError('cluster-error', 'The local cluster is not secured.')
+      return { password }
+    },
     demo: async ({ isEnabled }) => {
       await host.setDemo(isEnabled)
       return status()

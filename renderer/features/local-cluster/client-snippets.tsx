@@ -1,8 +1,9 @@
 import { useState } from 'react'
+import { useClient } from '../../bridge/client-context.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
 import { Dialog } from '../../ui/dialog.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
-import { passwordCommand, securedSnippets } from './secured-snippets.ts'
+import { securedSnippets } from './secured-snippets.ts'
 import { SNIPPETS, type SnippetLanguage } from './snippets.ts'
 
 /** Shows the addresses of the cluster and code examples for Kafka clients, with copy buttons. */
@@ -20,6 +21,9 @@ export function ClientSnippets({
   readonly onClose: () => void
 }) {
   const [language, setLanguage] = useState<SnippetLanguage>('kcat')
+  const client = useClient()
+  const loadPasswordCommand = async () =>
+    `export KAFKA_PASSWORD=${(await client.localCluster.adminPassword({})).password}`
   const snippet = SNIPPETS.find(({ id }) => id === language)
   const text =
     securityFolder === null
@@ -43,10 +47,9 @@ export function ClientSnippets({
       {securityFolder !== null && (
         <p className="row">
           <span className="muted">Password</span>
-          <span className="mono truncate bootstrap" title={passwordCommand(securityFolder)}>
-            {passwordCommand(securityFolder)}
-          </span>
-          <CopyButton isSmall text={passwordCommand(securityFolder)} what="command that sets the password" />
+          <span className="mono">export KAFKA_PASSWORD=••••••••</span>
+          <CopyButton isSmall text={loadPasswordCommand} what="command that sets the password" />
+          <span className="muted">Run this first</span>
         </p>
       )}
       <Segmented

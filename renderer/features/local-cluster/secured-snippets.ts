@@ -1,14 +1,6 @@
-/**
- * Client settings for a secured local cluster. The clients load the password themselves, because the page never
- * receives it.
- */
-import { shellCommand } from '#contract/shell-command'
+/** Client settings for a secured local cluster. The clients read the password from KAFKA_PASSWORD. */
+import { kcatOptionsOf, shellCommand } from '#contract/shell-command'
 import type { SnippetLanguage } from './snippets.ts'
-
-/** Returns the shell command that sets KAFKA_PASSWORD to the password of `admin`. */
-export function passwordCommand(folder: string): string {
-  return `export KAFKA_PASSWORD=$(${shellCommand(['head', '-1', `${folder}/passwords`])})`
-}
 
 export function securedSnippets(servers: string, folder: string): Readonly<Record<SnippetLanguage, string>> {
   const authority = JSON.stringify(`${folder}/ca.pem`)
@@ -19,7 +11,7 @@ export function securedSnippets(servers: string, folder: string): Readonly<Recor
     .join(', ')
   return {
     kcat: `kcat -b ${servers} -L \\
-  ${shellCommand(['-F', `${folder}/kcat.conf`])}`,
+  ${kcatOptionsOf(folder).join(' \\\n  ')}`,
     cli: `kafka-topics.sh --bootstrap-server ${servers} --list \\
   ${shellCommand(['--command-config', properties])}`,
     java: `var config = new Properties();

@@ -1,7 +1,7 @@
 /** A record as text for the clipboard. */
 import type { Payload, RecordDetail } from '#contract/messages'
 import type { TextPayload, TextRecord } from '#contract/record-text'
-import { shellCommand } from '#contract/shell-command'
+import { kcatOptionsOf, shellCommand } from '#contract/shell-command'
 
 /** The whole record for `recordAsJson` and `recordAsCsv`. */
 export function textRecordOf(record: RecordDetail): TextRecord {
@@ -19,8 +19,8 @@ export function kcatCommand(
   { topic, partition, offset }: Pick<RecordDetail, 'topic' | 'partition' | 'offset'>,
   securityFolder?: string,
 ): string {
-  const settings = securityFolder === undefined ? [] : ['-F', `${securityFolder}/kcat.conf`]
-  return `${shellCommand(['kcat', '-C', '-b', bootstrapServers, ...settings, '-t', topic])} -p ${partition} -o ${offset} -c 1`
+  const settings = securityFolder === undefined ? '' : ` ${kcatOptionsOf(securityFolder).join(' ')}`
+  return `${shellCommand(['kcat', '-C', '-b', bootstrapServers, '-t', topic])} -p ${partition} -o ${offset} -c 1${settings}`
 }
 
 function textPayloadOf({ kind, text, base64 }: Payload): TextPayload {
