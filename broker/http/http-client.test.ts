@@ -2,6 +2,7 @@ import { once } from 'node:events'
 import http from 'node:http'
 import type { AddressInfo } from 'node:net'
 import { expect, it, onTestFinished } from 'vitest'
+import type { Network } from '../base/network.ts'
 import { tcpNetwork } from '../node/node-network.ts'
 import { systemClock } from '../node/system-clock.ts'
 import { HttpClient } from './http-client.ts'
@@ -34,6 +35,29 @@ it('follows a limited number of redirects, and sends credentials only to its own
   expect((await clientOf(other).send(GET)).text).toBe('Bearer secret')
   expect((await client.send(GET)).text).toBe('anonymous')
   expect(await client.send({ ...GET, path: 'loop' })).toMatchObject({ status: 302, isOk: false })
+})
+
+it('offers the client certificate only to its own server', async () => {
+  const other = (await serve((_, response) => response.end())).replace('http', 'https')
+  const own = await serve((_, response) => response.writeHead(302, { location: other }).end())
+  const offered: unknown[] = []
+  const network: Network = {
+    listen: (options) => tcpNetwork.listen(options),
+    connect: ({ tls, ...options }) => {
+      offered.push([tls?.pem, tls?.trusted])
+      return tcpNetwork.connect(options)
+    },
+  }
+  const endpoint = {
+    url: own.replace('http', 'https'),
+    authorization: null,
+    tls: { pem: 'key', trusted: 'CA' },
+  }
+  await new HttpClient({ network, clock: systemClock }, endpoint).send(GET)
+  expect(offered).toEqual([
+    ['key', 'CA'],
+    [undefined, 'CA'],
+  ])
 })
 
 it('reads a large response that ends with the connection', async () => {

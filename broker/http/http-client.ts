@@ -97,7 +97,7 @@ export class HttpClient {
       const options = {
         agent: isOwnOrigin
           ? this.#agent
-          : new EndpointAgent(this.#runtime, { ...this.#endpoint, url: url.href }),
+          : new EndpointAgent(this.#runtime, withoutCredentials(this.#endpoint, url)),
         method,
         path: url.pathname + url.search,
         headers: {
@@ -118,6 +118,11 @@ export class HttpClient {
         .end(body)
     })
   }
+}
+
+/** Another server receives neither the header `Authorization` nor the client certificate. */
+function withoutCredentials({ proxy, tls: { trusted } = {} }: HttpEndpoint, url: URL): HttpEndpoint {
+  return { url: url.href, authorization: null, proxy, tls: trusted === undefined ? {} : { trusted } }
 }
 
 async function readText(response: AsyncIterable<Buffer>): Promise<string> {
