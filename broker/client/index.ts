@@ -1,5 +1,6 @@
 /** The public API of the Kafka client. Other folders import only this file. */
 export type * from './admin/admin.ts'
+export { dynamicConfigsOf } from './admin/configs-admin.ts'
 export type { Assignment, Assignor, GroupMember } from './assignors/assignor.ts'
 export { ASSIGNORS, type AssignorName } from './assignors/index.ts'
 export type {

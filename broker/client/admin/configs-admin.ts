@@ -72,6 +72,11 @@ export async function describeConfigs(
   )
 }
 
+/** Returns the configs that clients have set on the resource, or as the default of all brokers. */
+export function dynamicConfigsOf({ type, configs }: ResourceConfigs): ConfigDescription[] {
+  return configs.filter(({ sourceId }) => RESOURCE_SOURCE_IDS[type].includes(sourceId))
+}
+
 interface AlterConfigsInput {
   readonly resource: ConfigResource
   readonly changes: readonly ConfigChange[]
@@ -130,9 +135,7 @@ async function alterWithExistingConfigs(
   if (description === undefined || description.error !== null) {
     throw description?.error ?? new KafkaError('UNKNOWN_SERVER_ERROR')
   }
-  const currentConfigs = description.configs.filter(({ sourceId }) =>
-    RESOURCE_SOURCE_IDS[resource.type].includes(sourceId),
-  )
+  const currentConfigs = dynamicConfigsOf(description)
   const current = new Map(description.configs.map(({ name, value }) => [name, value]))
   const values = new Map(
     currentConfigs.filter(({ isSensitive }) => !isSensitive).map(({ name, value }) => [name, value]),

@@ -1,12 +1,9 @@
 /** Finds config changes by any client. Kafka does not announce them, so the watcher compares the results of DescribeConfigs. */
-import type { KafkaClient } from '#broker'
+import { dynamicConfigsOf, type KafkaClient } from '#broker'
 import type { Metadata, UntimedEvent } from './admin-samples.ts'
 
 /** Maximum number of brokers and topics per check. The next check continues with the rest. */
 const RESOURCES_PER_CHECK = 200
-
-/** The config sources that clients can change: topic, broker, and default of all brokers. */
-const DYNAMIC_SOURCE_IDS: Readonly<Record<string, readonly number[]>> = { topic: [1], broker: [2, 3] }
 
 type Values = ReadonlyMap<string, string | null>
 
@@ -42,10 +39,7 @@ export class ConfigWatcher {
       const label = labelOf(result)
       if (result.error?.errorName.endsWith('AUTHORIZATION_FAILED')) this.#configsByLabel.set(label, null)
       if (result.error !== null) continue
-      const dynamic = result.configs.filter(({ sourceId }) =>
-        DYNAMIC_SOURCE_IDS[result.type]?.includes(sourceId),
-      )
-      const after = new Map(dynamic.map(({ name, value }) => [name, value]))
+      const after = new Map(dynamicConfigsOf(result).map(({ name, value }) => [name, value]))
       const before = this.#configsByLabel.get(label) ?? after
       this.#configsByLabel.set(label, after)
       for (const name of [...before.keys(), ...after.keys()]) {
