@@ -43,6 +43,8 @@ export const fetchHandler = brokerHandler({
   api: fetch,
   versions: { min: 4, max: 18 },
   handle(request, context) {
+    const throttled = throttledResponse(request, context)
+    if (throttled !== null) return throttled
     const plan = context.services.fetchSessions.plan(request, context.version)
     const first = attempt(request, plan, context, { isFirst: true })
     if (isEnough(request, first.results)) return respond(plan, first, context)
@@ -71,6 +73,27 @@ export const fetchHandler = brokerHandler({
   },
   fail: (error) => ({ errorCode: error.code, sessionId: NO_SESSION_ID, responses: [] }),
 })
+
+/**
+ * A consumer above its quota gets no records, also on a new connection. Null within the quota. Kafka also discards the response
+ * that first exceeds the quota. Loupe sends it, so that a batch larger than the quota cannot block the consumer.
+ */
+function throttledResponse(
+  request: FetchRequest,
+  { services, session, clientId, version }: RequestContext<BrokerServices>,
+): FetchResponseInput | null {
+  if (!services.quotas.isActive || followerOf(request) !== null) return null
+  const throttleTimeMs = services.quotas.record(
+    'consumer_byte_rate',
+    { user: session.principal.name, clientId },
+    0,
+  )
+  if (throttleTimeMs === 0) return null
+  // An existing session continues with its next epoch. The broker opens no session.
+  const sessionId =
+    request.sessionEpoch > 0 ? services.fetchSessions.plan(request, version).sessionId : NO_SESSION_ID
+  return { throttleTimeMs, errorCode: 0, sessionId, responses: [] }
+}
 
 /**
  * The records of one read and their memory. The memory is released after the response is sent. If no response

@@ -165,9 +165,7 @@ export class BrokerListeners {
       handlers: brokerTable,
       listener: settings.name,
       security: sessionSecurityOf(settings, this.#securityContext),
-      ...(isInternal
-        ? {}
-        : { quotas: new RequestQuotas(services, runtime.clock, this.#options.security?.internal.username) }),
+      ...(isInternal ? {} : { quotas: new RequestQuotas(services.quotas, runtime.clock, services.image) }),
       release,
       services,
       logger: this.#options.logger.child('requests'),

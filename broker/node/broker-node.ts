@@ -220,7 +220,11 @@ class BrokerNode implements RunningNode {
       verifyChannels.close()
     })
     this.#replicas.addListener(this.#transactions)
-    this.#quotas = new ClientQuotas(runtime.clock, () => this.#broker.quotaWindow)
+    this.#quotas = new ClientQuotas(
+      runtime.clock,
+      () => this.#broker.quotaWindow,
+      options.security?.internal.username,
+    )
     const bootstrapServers = () =>
       [...image.brokers.values()].flatMap(({ endpoints: [endpoint] }) =>
         endpoint === undefined ? [] : [`${endpoint.host}:${endpoint.port}`],

@@ -173,7 +173,11 @@ export class RequestLoop<Services> implements FrameProcessor {
     const { authentication } = call.context.session
     const isLogin = handler.api.key === saslAuthenticate.key && authentication?.identity === null
     const encode = (response: unknown): Response => {
-      const chunks = response === null ? null : this.#encode(handler.api, call.header, response)
+      const chunks =
+        response === null
+          ? null
+          : (measurement?.time(() => this.#encode(handler.api, call.header, response)) ??
+            this.#encode(handler.api, call.header, response))
       const throttled = measurement === null ? null : this.#throttle(measurement, chunks, call)
       if (throttled === null || response === null) return { chunks, onSent: call.onSent }
       const throttledResponse = { ...(response as object), ...throttled } // every response is an object
@@ -201,8 +205,11 @@ export class RequestLoop<Services> implements FrameProcessor {
     const { quotas } = this.#options
     try {
       if (quotas?.isActive === true) measurement = quotas.begin(measuredRequest(handler.api, request, call))
-      const response = handler.handle(request, call.context)
-      measurement?.handled()
+      measurement?.admit()
+      const response =
+        measurement === null
+          ? handler.handle(request, call.context)
+          : measurement.time(() => handler.handle(request, call.context))
       if (!(response instanceof Promise)) return respond(response)
       call.timing?.startWaiting()
       return response.then(respond).catch(recover)

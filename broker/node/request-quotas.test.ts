@@ -18,8 +18,16 @@ const records = encodeBatch({ records: [{ key: null, value, timestampMs: Date.no
 const QUOTAS = {
   'slow-producer': { producer_byte_rate: 1_180 },
   'slow-consumer': { consumer_byte_rate: 1_180 },
+  'blocked-consumer': { consumer_byte_rate: 10 },
   cleaner: { controller_mutation_rate: 0.05 },
   creator: { controller_mutation_rate: 0.2 },
+}
+
+const FETCH = {
+  maxWaitMs: 0,
+  minBytes: 1,
+  sessionEpoch: -1,
+  topics: [{ topic: 'orders', partitions: [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 20_000 }] }],
 }
 
 describe('client quotas', () => {
@@ -60,18 +68,20 @@ describe('client quotas', () => {
   })
 
   it('throttles a consumer by the size of the responses', async () => {
-    const request = {
-      maxWaitMs: 0,
-      minBytes: 1,
-      sessionEpoch: -1,
-      topics: [
-        { topic: 'orders', partitions: [{ partition: 0, fetchOffset: 0, partitionMaxBytes: 20_000 }] },
-      ],
-    }
-    const slow = await cluster.call(fetch, request, { version: 12, clientId: 'slow-consumer' })
+    const slow = await cluster.call(fetch, FETCH, { version: 12, clientId: 'slow-consumer' })
     expect(slow.responses[0]?.partitions[0]?.records?.length).toBeGreaterThan(12_000)
     expect(slow.throttleTimeMs).toBeGreaterThan(100)
-    expect((await cluster.call(fetch, request, { version: 12, clientId: 'fast' })).throttleTimeMs).toBe(0)
+    expect((await cluster.call(fetch, FETCH, { version: 12, clientId: 'fast' })).throttleTimeMs).toBe(0)
+  })
+
+  it('returns no records to a throttled consumer on a new connection, and keeps its session', async () => {
+    const options = { version: 12, clientId: 'blocked-consumer' }
+    const { sessionId } = await cluster.call(fetch, { ...FETCH, sessionEpoch: 0 }, options)
+    for (const sessionEpoch of [1, 2]) {
+      const response = await cluster.call(fetch, { ...FETCH, sessionId, sessionEpoch }, options)
+      expect(response).toMatchObject({ errorCode: 0, sessionId, responses: [] })
+      expect(response.throttleTimeMs).toBeGreaterThan(0)
+    }
   })
 
   it('counts the partitions of a deleted topic', async () => {
@@ -89,10 +99,10 @@ describe('client quotas', () => {
         { topics, timeoutMs: PATIENCE_MS },
         { version: 7, clientId },
       )
-      return errorNameOf(response.topics[0]?.errorCode ?? -1)
+      return [errorNameOf(response.topics[0]?.errorCode ?? -1), response.throttleTimeMs > 0]
     }
-    expect(await create('a', 'creator')).toBe('NONE')
-    expect(await create('b', 'creator')).toBe('THROTTLING_QUOTA_EXCEEDED')
-    expect(await create('b', 'other')).toBe('NONE')
+    expect(await create('a', 'creator')).toEqual(['NONE', true])
+    expect(await create('b', 'creator')).toEqual(['THROTTLING_QUOTA_EXCEEDED', true])
+    expect(await create('b', 'other')).toEqual(['NONE', false])
   })
 })

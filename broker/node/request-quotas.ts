@@ -26,8 +26,10 @@ export interface MeasuredRequest {
 
 /** Measures one request. */
 export interface Measurement {
-  /** Call this when the handler has returned. Waiting for other brokers does not count towards the request quota. */
-  handled(): void
+  /** Call this before the handler. @throws KafkaError THROTTLING_QUOTA_EXCEEDED. */
+  admit(): void
+  /** Runs a step and adds its time to the request. Waiting for a promise does not count. */
+  time<Result>(step: () => Result): Result
   /** Returns the milliseconds for which the client must be throttled, or 0. */
   end(responseBytes: number): number
 }
@@ -52,15 +54,8 @@ export class RequestQuotas {
   readonly #quotas: ClientQuotas
   readonly #clock: Pick<Clock, 'monotonicMs'>
   readonly #image: ClusterImage
-  readonly #internalUser: string | undefined
 
-  /** @param internalUser has no quotas; undefined in a cluster without security. */
-  constructor(
-    { quotas, image }: { readonly quotas: ClientQuotas; readonly image: ClusterImage },
-    clock: Pick<Clock, 'monotonicMs'>,
-    internalUser: string | undefined,
-  ) {
-    this.#internalUser = internalUser
+  constructor(quotas: ClientQuotas, clock: Pick<Clock, 'monotonicMs'>, image: ClusterImage) {
     this.#quotas = quotas
     this.#clock = clock
     this.#image = image
@@ -71,27 +66,30 @@ export class RequestQuotas {
     return this.#quotas.isActive
   }
 
-  /** Starts to measure a request. Null for inter-broker requests. @throws KafkaError THROTTLING_QUOTA_EXCEEDED. */
+  /** Starts to measure a request. Null for requests of other brokers. */
   begin(measured: MeasuredRequest): Measurement | null {
     const { key, version, session, clientId } = measured
-    if (session.principal.name === this.#internalUser) return null
     if (isFromBroker(measured) && session.authorize('CLUSTER_ACTION', 'CLUSTER', CLUSTER_NAME)) return null
     const client = { user: session.principal.name, clientId }
     const record = (name: ClientQuotaName, value: number) => this.#quotas.record(name, client, value)
     const strictVersion = STRICT_VERSIONS.get(key)
-    if (
-      strictVersion !== undefined &&
-      version >= strictVersion &&
-      record('controller_mutation_rate', 0) > 0
-    ) {
-      throw new KafkaError('THROTTLING_QUOTA_EXCEEDED', 'The quota controller_mutation_rate is exceeded')
-    }
-    // Counts the partitions before the request changes the metadata.
-    const partitionCount = strictVersion === undefined ? 0 : partitionCountOf(measured, this.#image)
-    const startedMs = this.#clock.monotonicMs()
+    let partitionCount = 0
     let busyMs = 0
     return {
-      handled: () => void (busyMs = this.#clock.monotonicMs() - startedMs),
+      admit: () => {
+        if (strictVersion === undefined) return
+        if (version >= strictVersion && record('controller_mutation_rate', 0) > 0)
+          throw new KafkaError('THROTTLING_QUOTA_EXCEEDED', 'The quota controller_mutation_rate is exceeded')
+        partitionCount = partitionCountOf(measured, this.#image) // before the request changes the metadata
+      },
+      time: (step) => {
+        const startedMs = this.#clock.monotonicMs()
+        try {
+          return step()
+        } finally {
+          busyMs += this.#clock.monotonicMs() - startedMs
+        }
+      },
       end: (responseBytes) =>
         Math.max(
           record('request_percentage', busyMs / PERCENT_MS),

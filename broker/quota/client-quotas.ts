@@ -52,9 +52,14 @@ export class ClientQuotas {
   readonly #size: () => WindowSize
   readonly #limits = new Map<string, ReadonlyMap<string, number>>()
   readonly #meters = new Map<string, Meter>()
+  readonly #internalUser: string | undefined
 
-  /** @param size quota.window.num and quota.window.size.seconds */
-  constructor(clock: Pick<Clock, 'monotonicMs'>, size: () => WindowSize) {
+  /**
+   * @param size quota.window.num and quota.window.size.seconds
+   * @param internalUser the user of the nodes in a secured cluster, who has no quotas
+   */
+  constructor(clock: Pick<Clock, 'monotonicMs'>, size: () => WindowSize, internalUser?: string) {
+    this.#internalUser = internalUser
     this.#clock = clock
     this.#size = size
   }
@@ -159,6 +164,7 @@ export class ClientQuotas {
 
   /** Uses the precedence of Kafka's DefaultQuotaCallback: the first matching quota wins. */
   #limitOf(name: ClientQuotaName, { user, clientId }: QuotaClient): Limit | null {
+    if (user === this.#internalUser) return null
     const userAndClientKey = `${user}\0${clientId}`
     const candidates = [
       [user, clientId, userAndClientKey],

@@ -26,6 +26,8 @@ class ScriptedCluster implements RecordSource {
   readonly clock = new ManualClock()
   readonly fetches: FetchQuery[] = []
   metadataCount = 0
+  /** The first fetches get the empty response of a client above its quota. */
+  throttledCount = 0
 
   readonly admin: RecordSource['admin'] = {
     listOffsets: async (expectedValues) =>
@@ -56,6 +58,7 @@ class ScriptedCluster implements RecordSource {
 
   async fetchBatches(query: CallOptions & FetchQuery): Promise<FetchedPartition[]> {
     this.fetches.push(query)
+    if (this.fetches.length <= this.throttledCount) return []
     const isAtEnd = query.partitions.every(
       ({ partition, fetchOffset }) => fetchOffset >= (this.ends[partition] ?? 0),
     )
@@ -127,6 +130,14 @@ describe('a record reader', () => {
     expect(await readValues(partition, 9)).toEqual(['id-1:3', 'id-1:4', 'id-1:5'])
     expect(partition.isAtEnd).toBe(true)
     expect(Math.max(...cluster.fetches.map(({ partitions }) => partitions[0]?.fetchOffset ?? 0))).toBe(5)
+  })
+
+  it('continues after throttled fetches', async () => {
+    const cluster = new ScriptedCluster()
+    cluster.throttledCount = 2
+    const { reader, readValues, failures } = readerOn(cluster)
+    expect(await readValues(reader.open({ topic: 't', partition: 0 }, { offset: 0 }), 1)).toEqual(['id-1:0'])
+    expect(failures).toEqual([])
   })
 
   it('buffers at most two responses per partition if the caller does not read', async () => {

@@ -43,6 +43,9 @@ const MIN_FETCH_BYTES = 1
 /** Pause after moving to the nearest offset of the log. It prevents a busy loop while the log is being truncated. */
 const OUT_OF_RANGE_PAUSE_MS = 20
 
+/** Pause after a throttled fetch. The broker delays the next fetch for the rest of the throttle time. */
+const THROTTLED_PAUSE_MS = 50
+
 /** A missing topic counts as a permanent failure after `maxFailureMs / MISSING_TOPIC_FACTOR`. */
 const MISSING_TOPIC_FACTOR = 4
 
@@ -268,7 +271,11 @@ export class RecordReader {
     for (const fetch of fetches) {
       const row = rowByKey.get(partitionKey(fetch.partition))
       if (!this.#partitions.has(fetch.partition) || fetch.partition.seekCount !== fetch.seekCount) continue
-      if (row === undefined) {
+      if (rows.length === 0) {
+        // Above the quota of the client, the response has no partitions (KIP-219).
+        fetch.partition.failingSinceMs = null
+        fetch.partition.notBeforeMs = this.#options.runtime.clock.monotonicMs() + THROTTLED_PAUSE_MS
+      } else if (row === undefined) {
         const error = new KafkaError(
           'UNKNOWN_SERVER_ERROR',
           'The response of the leader does not contain the partition',
