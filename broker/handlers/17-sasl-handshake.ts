@@ -24,7 +24,7 @@ export const saslHandshakeDefinition = {
       return { errorCode: 0, mechanisms }
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
-      return { errorCode: error.code, mechanisms }
+      return { errorCode: error.code, mechanisms: error.errorName === 'ILLEGAL_SASL_STATE' ? [] : mechanisms }
     }
   },
 }

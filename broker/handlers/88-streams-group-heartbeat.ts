@@ -9,11 +9,12 @@ import { brokerHandler } from './services.ts'
 export const streamsGroupHeartbeatHandler = brokerHandler({
   api: streamsGroupHeartbeat,
   versions: { min: 0, max: 0 },
-  handle: ({ memberId, memberEpoch }) => ({
+  handle: () => ({
     errorCode: errorCode('UNSUPPORTED_VERSION'),
     errorMessage: 'This cluster does not support Streams groups',
-    memberId,
-    memberEpoch,
+    memberId: '',
+    memberEpoch: 0,
+    status: [],
     heartbeatIntervalMs: 0,
     acceptableRecoveryLag: 0,
     taskOffsetIntervalMs: 0,

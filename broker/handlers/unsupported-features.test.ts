@@ -42,7 +42,7 @@ describe('a broker with disabled features', () => {
       },
       { version: 0 },
     )
-    expect([errorNameOf(joined.errorCode), joined.memberId]).toEqual(['UNSUPPORTED_VERSION', 'm'])
+    expect([errorNameOf(joined.errorCode), joined.memberId]).toEqual(['UNSUPPORTED_VERSION', ''])
     const { groups } = await cluster.call(
       streamsGroupDescribe,
       { groupIds: ['app', 'other'], includeAuthorizedOperations: false },

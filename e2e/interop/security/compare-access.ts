@@ -3,7 +3,7 @@
  * ACLs. Compares every response field.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
-import { KafkaClient, runtimeWith, systemRuntime } from '#broker'
+import { KafkaClient, runtimeWith, type SaslLogin, systemRuntime } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { brokerTable } from '#broker/handlers/table'
 import { ClientConnection } from '#broker/net/client-connection'
@@ -12,6 +12,7 @@ import { aclOf, ROWS, type Row, TOPIC } from '#broker/testing/access-table'
 import { PATIENCE_MS } from '#broker/testing/time-limits'
 import { findCoordinator } from '#broker/wire/generated/find-coordinator'
 import { errorCode } from '#broker/wire/kafka-error'
+import { ZERO_UUID } from '#broker/wire/reader'
 import { expectEqual } from '../checks.ts'
 import { KNOWN_DIFFERENCES } from './known-differences.ts'
 
@@ -21,6 +22,12 @@ export const USER = { username: 'billing', password: 'billing-secret' } as const
 interface Listeners {
   readonly plaintextBootstrap: string
   readonly sasl: string
+}
+
+/** The CA of both clusters, and the password of their user `admin`. */
+interface Admin {
+  readonly authority: string
+  readonly password: string
 }
 
 type Request = Omit<Row, 'denied'>
@@ -53,13 +60,45 @@ const OTHER_REQUESTS: readonly Request[] = [
     request: () => ({ stateFilters: [], producerIdFilters: [] }),
     needs: [['DESCRIBE', 'TRANSACTIONAL_ID', 'tx']],
   },
+  { key: 18, request: () => ({ clientSoftwareName: 'interop', clientSoftwareVersion: '1' }), needs: [] },
+  { key: 71, request: () => ({ clientInstanceId: ZERO_UUID }), needs: [] },
+  {
+    key: 72,
+    request: (clientInstanceId) => ({
+      clientInstanceId,
+      subscriptionId: 1,
+      terminating: false,
+      compressionType: 0,
+      metrics: Buffer.alloc(0),
+    }),
+    needs: [],
+  },
+  {
+    key: 88,
+    request: () => ({ groupId: 'shop', memberId: 'm', memberEpoch: 1, endpointInformationEpoch: 0 }),
+    needs: [['READ', 'GROUP', 'shop']],
+  },
+  {
+    key: 89,
+    request: () => ({ groupIds: ['shop'], includeAuthorizedOperations: true }),
+    needs: [['DESCRIBE', 'GROUP', 'shop']],
+  },
 ]
 
-/**
- * Not compared: the SASL and ApiVersions requests (17, 18, 36) come before authorization. Kafka offers telemetry (71,
- * 72) only with a plugin. Loupe rejects all requests for Streams groups (88, 89).
- */
-const SKIPPED_KEYS = [17, 18, 36, 71, 72, 88, 89]
+const handshake = (mechanism: string): Request => ({ key: 17, request: () => ({ mechanism }), needs: [] })
+const authenticate = (text: string): Request => ({
+  key: 36,
+  request: () => ({ authBytes: Buffer.from(text) }),
+  needs: [],
+})
+
+/** Requests on a connection that is not authenticated. */
+const loginsWith = (password: string) => ({
+  'right password': [handshake('PLAIN'), authenticate(`\0admin\0${password}`)],
+  'wrong password': [handshake('PLAIN'), authenticate('\0admin\0wrong')],
+  'unknown user': [handshake('SCRAM-SHA-512'), authenticate('n,,n=nobody,r=nonce')],
+  'unknown mechanism': [handshake('UNKNOWN')],
+})
 
 /** While a coordinator loads, or a transaction ends, Kafka asks the client to repeat the request. */
 const TEMPORARY_ERRORS: ReadonlySet<string> = new Set(
@@ -76,7 +115,9 @@ const MAX_ATTEMPTS = 100
 
 /** DeleteTopics and DeleteGroups come last, because the other requests need the topic and the group. */
 const deletionOrder = ({ key }: Request) => Number(key === 20 || key === 42)
-const REQUESTS = [...ROWS, ...OTHER_REQUESTS].toSorted((a, b) => deletionOrder(a) - deletionOrder(b))
+const REQUESTS = [...ROWS, ...OTHER_REQUESTS, handshake('SCRAM-SHA-512'), authenticate('')].toSorted(
+  (a, b) => deletionOrder(a) - deletionOrder(b),
+)
 
 const RESPONSE_TIMEOUT_MS = 15_000
 const POLL_INTERVAL_MS = 20
@@ -85,10 +126,10 @@ const POLL_INTERVAL_MS = 20
 export async function compareAccess(
   loupe: Listeners,
   kafka: Listeners,
-  authority: string,
+  admin: Admin,
 ): Promise<readonly string[]> {
-  const [ours, theirs] = await Promise.all([responsesOf(loupe, authority), responsesOf(kafka, authority)])
-  const coveredKeys = new Set([...SKIPPED_KEYS, ...REQUESTS.map(({ key }) => key)])
+  const [ours, theirs] = await Promise.all([responsesOf(loupe, admin), responsesOf(kafka, admin)])
+  const coveredKeys = new Set(REQUESTS.map(({ key }) => key))
   expectEqual(
     'APIs without a request',
     [...brokerTable.keys()].filter((key) => !coveredKeys.has(key)),
@@ -114,7 +155,7 @@ export async function addUser({ admin }: KafkaClient): Promise<void> {
 
 async function responsesOf(
   { plaintextBootstrap, sasl }: Listeners,
-  trusted: string,
+  { authority: trusted, password }: Admin,
 ): Promise<ReadonlyMap<string, string>> {
   const client = new KafkaClient({
     bootstrapServers: [plaintextBootstrap],
@@ -141,25 +182,22 @@ async function responsesOf(
       [2, `shop:${topicId}:0`],
     ] as const)
       await client.send(findCoordinator, { keyType, coordinatorKeys: [key] }, { broker: 'any' })
-    const connect = () =>
-      ClientConnection.open(
-        runtimeWith({ sasl: { mechanism: 'SCRAM-SHA-512', ...USER }, tls: { trusted } }),
-        { ...parseAddress(sasl), clientId: 'interop', connectTimeoutMs: PATIENCE_MS },
-      )
+    const connect = (login: SaslLogin | null) =>
+      ClientConnection.open(runtimeWith({ sasl: login, tls: { trusted } }), {
+        ...parseAddress(sasl),
+        clientId: 'interop',
+        connectTimeoutMs: PATIENCE_MS,
+      })
     const fields = new Map<string, string>()
+    for (const [login, rows] of Object.entries(loginsWith(password))) {
+      const connection = await connect(null)
+      for (const { name, send } of rows.map((row) => callOf(row, connection, topicId)))
+        for (const [field, value] of fieldsOf(await send(), `${name}, ${login}: `)) fields.set(field, value)
+      connection.close()
+    }
     for (const row of REQUESTS) {
-      const handler = brokerTable.get(row.key)
-      const version = row.version ?? handler?.versions.max ?? -1
-      const name = `${handler?.api.name} v${version}`
-      const connection = await connect()
-      // Each row's request matches its API.
-      const send = () =>
-        connection
-          .send(handler?.api as never, row.request(topicId) as never, {
-            version,
-            timeoutMs: RESPONSE_TIMEOUT_MS,
-          })
-          .catch((error: unknown) => ({ failure: describeError(error) }))
+      const connection = await connect({ mechanism: 'SCRAM-SHA-512', ...USER })
+      const { name, send } = callOf(row, connection, topicId)
       for (const count of new Set([0, Math.min(1, row.needs.length), row.needs.length])) {
         await allow(row.needs.slice(0, count))
         for (const [field, value] of await finalFieldsOf(send, `${name}, ${count} ACLs: `))
@@ -170,6 +208,22 @@ async function responsesOf(
     return fields
   } finally {
     await client.close()
+  }
+}
+
+function callOf(row: Request, connection: ClientConnection, topicId: string) {
+  const handler = brokerTable.get(row.key)
+  const version = row.version ?? handler?.versions.max ?? -1
+  return {
+    name: `${handler?.api.name} v${version}`,
+    // Each row's request matches its API.
+    send: () =>
+      connection
+        .send(handler?.api as never, row.request(topicId) as never, {
+          version,
+          timeoutMs: RESPONSE_TIMEOUT_MS,
+        })
+        .catch((error: unknown) => ({ failure: describeError(error) })),
   }
 }
 
@@ -189,9 +243,21 @@ function fieldsOf(value: unknown, name: string): readonly (readonly [string, str
   if (typeof value !== 'object' || value === null) return [[name, String(value)]]
   if (Buffer.isBuffer(value)) return [[name, value.toString('hex')]]
   if (Array.isArray(value) && value.length === 0) return [[name, 'empty']]
+  // Only Kafka can offer Kerberos.
+  if (Array.isArray(value) && typeof value[0] === 'string')
+    return [
+      [
+        name,
+        value
+          .map(String)
+          .filter((item) => item !== 'GSSAPI')
+          .sort()
+          .join(),
+      ],
+    ]
   return Object.entries(value).flatMap(([key, child]) => {
     const itemName = Array.isArray(value)
-      ? (child?.name ?? child?.user ?? child?.resourceName ?? child?.mechanism)
+      ? (child?.name ?? child?.user ?? child?.resourceName ?? child?.mechanism ?? child?.apiKey?.toString())
       : null
     return fieldsOf(
       child,

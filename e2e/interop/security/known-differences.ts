@@ -2,8 +2,8 @@
 export const KNOWN_DIFFERENCES: readonly (readonly [field: RegExp, reason: string])[] = [
   [/errorMessage$/, 'Loupe has its own error messages.'],
   [
-    /\.(clusterId|port|logDir|usableBytes|tokenId|hmac)$/,
-    'Each cluster has its own ids, ports and directories.',
+    /\.(clusterId|port|logDir|usableBytes|tokenId|hmac|clientInstanceId|subscriptionId|finalizedFeaturesEpoch)$/,
+    'Each cluster has its own ids, metadata offsets, ports and directories.',
   ],
   [
     /\.((issue|max|last|lastFetch|lastCaughtUp)Timestamp(Ms)?|expiryTimestamp|transactionStartTimeMs)$|^CreateDelegationToken.*expiryTimestampMs$/,
@@ -29,5 +29,11 @@ export const KNOWN_DIFFERENCES: readonly (readonly [field: RegExp, reason: strin
   [
     /^CreateDelegationToken v\d, 0 ACLs.*[pP]rincipal|^(Renew|Expire)DelegationToken.*expiryTimestampMs$/,
     'After an error, Loupe returns no principal and no time. Clients read only the error code.',
+  ],
+  [/^ApiVersions.*apiKeys\.7[12]\./, 'Kafka advertises the telemetry APIs only with a plugin.'],
+  [/^ApiVersions.*Features\.(kraft|streams)\.version/, 'Loupe has no dynamic quorum and no Streams groups.'],
+  [
+    /^ApiVersions.*Features\.metadata\.version\.(maxVersion|minVersionLevel)/,
+    'Loupe has the metadata version of Kafka 4.2, because it cannot cordon log directories.',
   ],
 ]

@@ -10,6 +10,7 @@ import { freePort, runPageTests, startApacheKafka } from '../apache-kafka.ts'
 import { CheckFailure } from '../checks.ts'
 import { withLoupeClient } from '../kafka-tools/tool.ts'
 import type { Program, Run } from '../program.ts'
+import { checkThrottling } from './check-throttling.ts'
 import { addUser, compareAccess, USER } from './compare-access.ts'
 import { startRealm } from './kerberos-realm.ts'
 
@@ -34,9 +35,24 @@ export const securedKafkaPrograms: readonly Program[] = [
       'with one broker: allowed and denied requests have the same responses in Loupe and Apache Kafka, except the listed differences',
     run: withClusters(async (_, { loupe, kafka }) => {
       const listeners = { plaintextBootstrap: loupe.listeners['OPEN'] ?? '', sasl: loupe.bootstrap }
-      const differences = await compareAccess(listeners, kafka, loupe.client?.authority ?? '')
+      const differences = await compareAccess(
+        listeners,
+        kafka,
+        loupe.client ?? { authority: '', password: '' },
+      )
       for (const difference of differences) process.stderr.write(`${difference}\n`)
       if (differences.length > 0) throw new CheckFailure(`${differences.length} fields differ`)
+    }),
+  },
+  {
+    name: 'Secured Apache Kafka: quotas',
+    toolchain: 'java',
+    package: 'kafka',
+    limitMs: 400_000,
+    checks: 'with one broker: Loupe and Apache Kafka throttle clients that reconnect in the same way',
+    run: withClusters(async (_, { loupe, kafka }) => {
+      await checkThrottling('Apache Kafka', kafka.plaintextBootstrap)
+      await checkThrottling('Loupe', loupe.listeners['OPEN'] ?? '')
     }),
   },
   {
@@ -57,25 +73,32 @@ function withClusters(check: (run: Run, clusters: Clusters) => Promise<void>): P
       brokers: 1,
       security: 'sasl_ssl',
       listeners: [{ name: 'OPEN', protocol: 'PLAINTEXT' }],
-      configs: CONFIGS,
+      configs: { ...CONFIGS, 'sasl.enabled.mechanisms': 'PLAIN,SCRAM-SHA-256,SCRAM-SHA-512,OAUTHBEARER' },
     })
     try {
       const folder = path.dirname(loupe.client?.propertiesFile ?? '')
-      await check(run, { loupe, folder, kafka: await startSecuredKafka(run, folder) })
+      await check(run, {
+        loupe,
+        folder,
+        kafka: await startSecuredKafka(run, { folder, password: loupe.client?.password }),
+      })
     } finally {
       await loupe.stop()
     }
   }
 }
 
-/** Uses the certificates in `folder`. */
-async function startSecuredKafka(run: Run, folder: string) {
+/** Uses the certificates in `folder`, and the password of Loupe's user `admin`. */
+async function startSecuredKafka(
+  run: Run,
+  { folder, password }: { readonly folder: string; readonly password: string | undefined },
+) {
   const sasl = `127.0.0.1:${await freePort()}`
   const ssl = `127.0.0.1:${await freePort()}`
   const kerberos = await startRealm(run)
   const logins = {
     ...(kerberos === null ? {} : { GSSAPI: kerberos }),
-    PLAIN: `${SECURITY_PACKAGE}.plain.PlainLoginModule required user_${USER.username}="${USER.password}"`,
+    PLAIN: `${SECURITY_PACKAGE}.plain.PlainLoginModule required user_admin="${password}" user_${USER.username}="${USER.password}"`,
     'SCRAM-SHA-256': `${SECURITY_PACKAGE}.scram.ScramLoginModule required`,
     'SCRAM-SHA-512': `${SECURITY_PACKAGE}.scram.ScramLoginModule required`,
     OAUTHBEARER: `${SECURITY_PACKAGE}.oauthbearer.OAuthBearerLoginModule required unsecuredLoginStringClaim_sub="broker"`,
@@ -93,6 +116,7 @@ async function startSecuredKafka(run: Run, folder: string) {
         `${login};`,
       ]),
     ),
+    'group.coordinator.rebalance.protocols': 'classic,consumer', // Loupe has no Streams groups
     'sasl.kerberos.service.name': 'kafka',
     'sasl.kerberos.principal.to.local.rules': 'RULE:[1:$1]',
     'ssl.client.auth': 'required',
