@@ -28,14 +28,13 @@ export interface DelegationTokenSettings {
   readonly renewalMs: number
 }
 
-/** The files with keys and certificates. */
+/** The files with keys and certificates. Their content determines the format. Passwords can be empty. */
 export interface TlsStoreSettings {
   readonly keyStore: string | null
-  readonly keyStoreType: string
-  readonly keyStorePassword: string | null
-  readonly keyPassword: string | null
+  readonly keyStorePassword: string
+  readonly keyPassword: string
   readonly trustStore: string | null
-  readonly trustStoreType: string
+  readonly trustStorePassword: string
 }
 
 /** How OAuth tokens are checked. */
@@ -68,11 +67,10 @@ export function securitySettingsFrom(sources: BrokerConfigSources): BrokerSecuri
     clientAuth: clientAuth === 'required' || clientAuth === 'requested' ? clientAuth : 'none',
     tls: {
       keyStore: optional('ssl.keystore.location'),
-      keyStoreType: text('ssl.keystore.type'),
-      keyStorePassword: optional('ssl.keystore.password'),
-      keyPassword: optional('ssl.key.password'),
+      keyStorePassword: text('ssl.keystore.password'),
+      keyPassword: text('ssl.key.password'),
       trustStore: optional('ssl.truststore.location'),
-      trustStoreType: text('ssl.truststore.type'),
+      trustStorePassword: text('ssl.truststore.password'),
     },
     tokens: {
       secretKey: optional('delegation.token.secret.key'),

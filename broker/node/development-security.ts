@@ -88,9 +88,7 @@ export function prepareSecurity(options: {
       'delegation.token.secret.key': passwords.tokens,
       'ssl.client.auth': 'requested',
       'ssl.principal.mapping.rules': 'RULE:^CN=([^,]+).*$/$1/,DEFAULT',
-      'ssl.keystore.type': 'PEM',
       'ssl.keystore.location': path.join(folder, 'broker.pem'),
-      'ssl.truststore.type': 'PEM',
       'ssl.truststore.location': path.join(folder, 'ca.pem'),
     },
   }

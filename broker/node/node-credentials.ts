@@ -1,6 +1,7 @@
 /** The credentials that a node uses for its own connections, and the credentials of the configured users. */
 import type { Runtime } from '../base/runtime.ts'
 import { usesSasl, usesTls } from '../cluster/node-security.ts'
+import { securitySettingsFrom } from '../config/security-settings.ts'
 import { type ClientAccess, securedNetwork } from '../net/secured-network.ts'
 import { createScramCredential, SCRAM_MECHANISMS, type ScramName } from '../security/sasl/scram.ts'
 import type { UserScramCredentialRecord } from '../wire/generated/user-scram-credential-record.ts'
@@ -15,11 +16,12 @@ export function nodeAccessTo(
   { security, configs }: Pick<NodeOptions, 'security' | 'configs'>,
 ): ClientAccess | null {
   if (security === null) return null
+  const settings = securitySettingsFrom({ static: configs, dynamicDefault: new Map(), dynamic: new Map() })
   const { protocol } = security[destination]
   const { username, password, tls } = security.internal
   return {
     sasl: usesSasl(protocol) ? { mechanism: 'PLAIN', username, password } : null,
-    tls: usesTls(protocol) ? { trusted: trustedCertificates(configs), ...(tls && { pem: tls.pem }) } : null,
+    tls: usesTls(protocol) ? { trusted: trustedCertificates(settings), ...(tls && { pem: tls.pem }) } : null,
   }
 }
 

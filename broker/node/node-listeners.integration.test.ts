@@ -10,6 +10,7 @@ import type { ClientAccess } from '../net/secured-network.ts'
 import { startCluster } from '../start-cluster.ts'
 import { PATIENCE_MS } from '../testing/time-limits.ts'
 import { describeQuorum } from '../wire/generated/describe-quorum.ts'
+import { nodeAccessTo } from './node-credentials.ts'
 
 /** The clusters share their certificates, because new keys are expensive. */
 const dataDir = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-listeners-'))
@@ -60,14 +61,24 @@ it.each([
     sasl: controllers === 'SSL' ? null : { mechanism: 'PLAIN', username, password },
     tls: controllers === 'SASL_PLAINTEXT' ? null : { trusted: authority, pem: `${key}${certificate}` },
   }
-  await expect(askController(nodes[0]?.listeners[0]?.port ?? 0, admin)).rejects.toThrow(
-    controllers === 'SSL' ? '127.0.0.1' : 'did not accept the credentials',
-  )
+  const { security, configs } = supervisor.options
+  const node = nodeAccessTo('controller', { security, configs: new Map(Object.entries(configs)) })
+  const port = nodes[0]?.listeners[0]?.port ?? 0
+  expect(await askController(port, node)).toMatchObject({ errorCode: 0 })
+  // The message varies, because a TLS server can close or reset the connection.
+  await expect(askController(port, admin)).rejects.toBeInstanceOf(Error)
+})
+
+it('names the trust store that it cannot read', async () => {
+  const configs = { 'ssl.truststore.location': path.join(dataDir, 'security/truststore.p12') }
+  await expect(
+    startCluster({ dataDir, brokers: 1, combined: true, security: 'ssl', configs }),
+  ).rejects.toThrow('truststore.p12 needs another password')
 })
 
 const QUORUM = { topics: [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }] }
 
-async function askController(port: number, access: ClientAccess) {
+async function askController(port: number, access: ClientAccess | null) {
   const options = { host: '127.0.0.1', port, clientId: 'test', connectTimeoutMs: PATIENCE_MS }
   const connection = await ClientConnection.open(runtimeWith(access), options)
   return connection

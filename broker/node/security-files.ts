@@ -3,28 +3,19 @@ import fs from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import type { TlsIdentity } from '../base/network.ts'
 import type { BrokerSecuritySettings } from '../config/security-settings.ts'
+import { KeyStoreError, readKeyStore, readTrustStore } from '../security/key-store.ts'
 import type { TokenKeys } from '../security/sasl/oauthbearer.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 
-/** Reads the key and the certificates of a node. @throws KafkaError INVALID_CONFIG if a file is missing or its type is not supported. */
+/** Reads the key and the certificates of a node: PEM, PKCS #12 or JKS. @throws KafkaError INVALID_CONFIG. */
 export function readTlsIdentity({ tls }: Pick<BrokerSecuritySettings, 'tls'>): TlsIdentity {
   if (tls.keyStore === null) {
     throw new KafkaError('INVALID_CONFIG', 'A listener with TLS requires ssl.keystore.location')
   }
-  const isPem = tls.keyStoreType === 'PEM'
-  if (!isPem && tls.keyStoreType !== 'PKCS12') throw unsupportedStore('ssl.keystore.type', tls.keyStoreType)
-  if (tls.trustStore !== null && tls.trustStoreType !== 'PEM') {
-    throw unsupportedStore('ssl.truststore.type', tls.trustStoreType)
-  }
-  const bytes = read('ssl.keystore.location', tls.keyStore)
-  const password = tls.keyPassword ?? tls.keyStorePassword
-  return {
-    ...(isPem ? { pem: bytes.toString('utf8') } : { pkcs12: bytes }),
-    ...(password === null ? {} : { password }),
-    ...(tls.trustStore === null
-      ? {}
-      : { trusted: read('ssl.truststore.location', tls.trustStore).toString('utf8') }),
-  }
+  const identity = readStore('ssl.keystore.location', tls.keyStore, (bytes) =>
+    readKeyStore({ bytes, password: tls.keyStorePassword }, tls.keyPassword),
+  )
+  return tls.trustStore === null ? identity : { ...identity, trusted: trustedCertificates({ tls }) }
 }
 
 /** Returns a fingerprint that changes when one of the files changes. */
@@ -61,16 +52,21 @@ function read(config: string, file: string): Buffer {
   }
 }
 
-function unsupportedStore(config: string, type: string): KafkaError {
-  const hint = 'Convert it with: keytool -importkeystore -deststoretype PKCS12'
-  return new KafkaError('INVALID_CONFIG', `${config}=${type} is not supported. ${hint}`)
+function readStore<Result>(config: string, file: string, parse: (bytes: Buffer) => Result): Result {
+  try {
+    return parse(read(config, file))
+  } catch (error) {
+    if (!(error instanceof KeyStoreError)) throw error
+    throw new KafkaError('INVALID_CONFIG', `${config}: ${file} ${error.message}`, { cause: error })
+  }
 }
 
-/** Reads the certificates that the node trusts, in PEM format. @throws KafkaError INVALID_CONFIG. */
-export function trustedCertificates(configs: ReadonlyMap<string, string>): string {
-  const file = configs.get('ssl.truststore.location')
-  if (file === undefined) {
+/** Returns the certificates that the node trusts, in PEM format. @throws KafkaError INVALID_CONFIG. */
+export function trustedCertificates({ tls }: Pick<BrokerSecuritySettings, 'tls'>): string {
+  if (tls.trustStore === null) {
     throw new KafkaError('INVALID_CONFIG', 'TLS between brokers requires ssl.truststore.location')
   }
-  return read('ssl.truststore.location', file).toString('utf8')
+  return readStore('ssl.truststore.location', tls.trustStore, (bytes) =>
+    readTrustStore({ bytes, password: tls.trustStorePassword }),
+  )
 }
