@@ -24,6 +24,14 @@ afterEach(async () => {
   await broker1Restart
 })
 
+/**
+ * Omits broker 1, which the tests kill. If the first bootstrap server refuses the connection before librdkafka has added
+ * the others, kcat exits with "1/1 brokers are down".
+ */
+function kcatBootstrap(): string {
+  return bootstrap().split(',').slice(1).join()
+}
+
 async function withClient<Result>(use: (client: KafkaClient) => Promise<Result>): Promise<Result> {
   const client = new KafkaClient({
     bootstrapServers: bootstrap().split(','),
@@ -101,7 +109,7 @@ async function committedValues(topic: string): Promise<string[]> {
     '-o',
     'beginning',
     '-b',
-    bootstrap(),
+    kcatBootstrap(),
     '-t',
     topic,
     ...settings,
@@ -125,7 +133,7 @@ describe.skipIf(!hasKcat)('librdkafka, when the leader is killed', () => {
           'linger.ms=5',
           `compression.codec=${codec}`,
         )
-        const producer = startKcatProducer(['-P', '-b', bootstrap(), '-t', topic, ...settings])
+        const producer = startKcatProducer(['-P', '-b', kcatBootstrap(), '-t', topic, ...settings])
         await producer.write(numbers(0, 10_000))
         return { codec, topic, producer }
       }),
@@ -145,7 +153,7 @@ describe.skipIf(!hasKcat)('librdkafka, when the leader is killed', () => {
     const args = (id: string) => [
       '-P',
       '-b',
-      bootstrap(),
+      kcatBootstrap(),
       '-t',
       topic,
       ...kcatSettings(`transactional.id=${id}`, 'linger.ms=5'),
@@ -181,11 +189,11 @@ describe.skipIf(!hasKcat)('librdkafka, when the leader is killed', () => {
         'heartbeat.interval.ms=500',
         'auto.commit.interval.ms=200',
       )
-      return startKcatMember(['-b', bootstrap(), '-u', '-f', '%p:%s\n', '-G', group, ...settings, topic])
+      return startKcatMember(['-b', kcatBootstrap(), '-u', '-f', '%p:%s\n', '-G', group, ...settings, topic])
     }
     const produce = async (start: number, end: number) => {
       for (const partition of [0, 1, 2, 3]) {
-        const args = ['-P', '-b', bootstrap(), '-t', topic, '-p', String(partition), '-X', 'acks=all']
+        const args = ['-P', '-b', kcatBootstrap(), '-t', topic, '-p', String(partition), '-X', 'acks=all']
         expect((await kcat(args, `${numbers(start, end).join('\n')}\n`)).code).toBe(0)
       }
     }
