@@ -218,6 +218,18 @@ describe('the store', () => {
     await expect(scan).rejects.toThrow('cancelled')
   })
 
+  it('reads again after a failed query', async () => {
+    const newStore = new MetricStore(database)
+    for (const read of [
+      () => newStore.samples(connectionId, { fromMs: 0, toMs: 1 }),
+      () => newStore.series(connectionId, { metric: 'group_lag' }),
+    ]) {
+      vi.spyOn(database, 'run').mockRejectedValueOnce(new TypeError('injected'))
+      await expect(read()).rejects.toThrow('injected')
+      await expect(read()).resolves.toBeDefined()
+    }
+  })
+
   it('summarizes samples above its limit, keeps their peaks, and deletes them after 90 days', async () => {
     const id = ConnectionId.parse('other')
     const fromMs = clock.nowMs()

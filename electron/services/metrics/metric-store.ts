@@ -256,7 +256,7 @@ export class MetricStore {
     this.#timeBounds ??= this.#database.run(
       'SELECT (SELECT min(time) FROM metric_details) AS first_detail, (SELECT max(time) FROM metric_summaries) AS last_summary',
     )
-    const [bounds] = await this.#timeBounds
+    const [bounds] = await this.#clearCachesOnError(this.#timeBounds)
     const detailsFromS = needsDetails ? Math.min(toS, Number(bounds?.['first_detail'] ?? toS)) : toS
     const samples = (table: string) =>
       `SELECT *, value AS low, value AS high FROM ${table} WHERE time >= ${fromS} AND time < ${toS}`
@@ -284,10 +284,7 @@ export class MetricStore {
   /** Runs writes one after another, so that `tidy` does not delete a new series. Each connection has at most one write. */
   #write(task: () => Promise<void>): Promise<void> {
     const result = this.#lastWrite.then(task)
-    this.#lastWrite = result.catch(() => {
-      this.#series = null
-      this.#timeBounds = null
-    }) // the caller receives the error
+    this.#lastWrite = this.#clearCachesOnError(result).catch(() => {}) // the caller receives the error
     return result
   }
 
@@ -307,6 +304,17 @@ export class MetricStore {
       }
       return seriesByKey
     })
-    return this.#series
+    return this.#clearCachesOnError(this.#series)
+  }
+
+  /** The caches contain promises. Without this, a failed query would also fail all later reads. */
+  async #clearCachesOnError<T>(query: Promise<T>): Promise<T> {
+    try {
+      return await query
+    } catch (error) {
+      this.#series = null
+      this.#timeBounds = null
+      throw error
+    }
   }
 }
