@@ -10,11 +10,12 @@ import { type RecordFilter, type ScanInput, searchFilter } from '#contract/messa
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { type ScanOptions, scan } from '../electron/services/messages/scan.ts'
 import { createSchemaCache } from '../electron/services/schema-decoders.ts'
-import type { Metric } from './metric.ts'
+import { type Metric, median } from './metric.ts'
 
 const RECORD_BYTES = 1_024
 const DECODED_RECORDS = 50_000
 const SCANNED_RECORDS = 200_000
+const SCAN_ROUNDS = 5
 const TOPIC = 'orders'
 
 const AVRO = {
@@ -120,11 +121,13 @@ async function measureScans(): Promise<readonly Metric[]> {
     const schemas = createSchemaCache(systemRuntime.clock)({ schemaRegistry: { url, authorization: null } })
     const metrics: Metric[] = []
     for (const [name, filter] of SEARCHES) {
-      const value = await scanRate({ client, schemas, input: { ...SCAN, filters: [filter] } })
+      const rates: number[] = []
+      while (rates.length < SCAN_ROUNDS)
+        rates.push(await scanRate({ client, schemas, input: { ...SCAN, filters: [filter] } }))
       metrics.push({
         metric: `Search Avro records of 1 KiB: ${name}`,
         unit: 'records/s',
-        value,
+        value: median(rates),
         budget: 100_000,
       })
     }

@@ -7,7 +7,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { KafkaClient, systemRuntime } from '../broker/index.ts'
 import { openLocalCluster } from '../broker/start-cluster.ts'
-import type { Metric } from './metric.ts'
+import { type Metric, median } from './metric.ts'
 
 const RUNS = 7
 const POLL_INTERVAL_MS = 10
@@ -112,8 +112,4 @@ async function measureMs(action: () => Promise<void>): Promise<number> {
   const startedAt = performance.now()
   await action()
   return performance.now() - startedAt
-}
-
-function median(values: readonly number[]): number {
-  return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN
 }

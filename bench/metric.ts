@@ -17,3 +17,8 @@ export interface Metric {
   /** The limit for `value`: the highest allowed duration, or the lowest allowed rate. */
   readonly budget?: number
 }
+
+/** Returns the middle value, or NaN for an empty list. Use an odd number of values. */
+export function median(values: readonly number[]): number {
+  return values.toSorted((left, right) => left - right)[Math.floor(values.length / 2)] ?? Number.NaN
+}

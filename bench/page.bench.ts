@@ -5,7 +5,7 @@ import os from 'node:os'
 import path from 'node:path'
 import { chromium } from 'playwright'
 import { findChromium } from '../scripts/test-tools.ts'
-import type { Metric } from './metric.ts'
+import { type Metric, median } from './metric.ts'
 
 const RUNS = 5
 const root = path.resolve(import.meta.dirname, '..')
@@ -60,8 +60,4 @@ export async function run(): Promise<readonly Metric[] | null> {
       value: median(usableMs),
     },
   ]
-}
-
-function median(values: readonly number[]): number {
-  return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN
 }

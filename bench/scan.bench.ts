@@ -14,7 +14,7 @@ import { type ScanEvent, type ScanInput, searchFilter } from '#contract/messages
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { scan } from '../electron/services/messages/scan.ts'
 import { PRODUCE_SETTINGS, runProcess } from './kcat-load.ts'
-import type { Metric } from './metric.ts'
+import { type Metric, median } from './metric.ts'
 
 const MIB = 1_048_576
 const RECORD_BYTES = 1_024
@@ -114,7 +114,7 @@ async function medianTimes<Name extends string>(
   const mediansOf = (time: 'seconds' | 'cpuSeconds') => {
     const entries = names.map((name) => {
       const times = runs.filter((taskRun) => taskRun.name === name).map((taskRun) => taskRun[time])
-      return [name, times.toSorted((left, right) => left - right)[Math.floor(ROUNDS / 2)]]
+      return [name, median(times)]
     })
     return Object.fromEntries(entries) as Record<Name, number> // one entry for each name
   }

@@ -11,7 +11,7 @@ import { z } from 'zod'
 import { startCluster } from '#broker'
 import { assert } from '#broker/base/assert'
 import { CALL, openSqlFixture, type SqlFixture } from '../electron/testing/sql-fixture.ts'
-import type { Metric } from './metric.ts'
+import { type Metric, median } from './metric.ts'
 
 const WIDE_RECORDS = 100_000
 const SMALL_RECORDS = 5_000_000
@@ -51,9 +51,7 @@ async function measure(task: () => Promise<unknown>) {
 async function medianOf(task: () => Promise<Times>, rounds = ROUNDS): Promise<Times> {
   const runs: Times[] = []
   while (runs.length < rounds) runs.push(await task())
-  const median = (name: keyof Times) =>
-    runs.map((times) => times[name]).sort((a, b) => a - b)[rounds >> 1] ?? 0
-  return { ms: median('ms'), cpuMs: median('cpuMs') }
+  return { ms: median(runs.map(({ ms }) => ms)), cpuMs: median(runs.map(({ cpuMs }) => cpuMs)) }
 }
 
 /** `args` are the arguments of `sql-python.py`. */

@@ -5,7 +5,7 @@
 import { spawn } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
-import type { Metric } from './metric.ts'
+import { type Metric, median } from './metric.ts'
 
 const bundle = path.resolve(import.meta.dirname, '../dist/main/cluster.js')
 const RUNS = 5
@@ -65,8 +65,4 @@ function residentMb(pid: number | undefined): number | null {
   } catch {
     return null // not Linux
   }
-}
-
-function median(values: readonly number[]): number {
-  return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN
 }
