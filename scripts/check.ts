@@ -19,6 +19,7 @@ export async function runChecks(unitReport: string | null): Promise<StepResult[]
 }
 
 if (import.meta.main) {
+  process.env['LOUPE_QUICK_TESTS'] = '1' // see broker/testing/run-counts.ts
   const results = await runChecks(null)
   const totalMs = results.reduce((sum, { durationMs }) => sum + durationMs, 0)
   const failedChecks = results.filter(({ isOk }) => !isOk)

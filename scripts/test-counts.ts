@@ -1,5 +1,7 @@
 /** Reads test counts from the reports of Vitest and Playwright. A missing report counts as one failure. */
+
 import fs from 'node:fs'
+import type { JsonTestResults } from 'vitest/node'
 
 export interface Counts {
   readonly passed: number
@@ -23,6 +25,17 @@ export function readVitestReport(file: string): Counts {
   const skipped = numberAt(report, 'numPendingTests') + numberAt(report, 'numTodoTests')
   const isBroken = failed === 0 && report['success'] === false
   return { passed, failed: isBroken ? 1 : failed, skipped }
+}
+
+/** Returns the file, the name and the error of each failed test in Vitest's JSON report. */
+export function readVitestFailures(file: string): string[] {
+  const { testResults = [] }: Partial<JsonTestResults> = readJson(file) ?? {}
+  return testResults.flatMap(({ name, message, assertionResults }) => [
+    ...(message === '' ? [] : [`${name}: ${message}`]),
+    ...assertionResults
+      .filter(({ status }) => status === 'failed')
+      .map(({ fullName, failureMessages }) => `${name}: ${fullName}\n${failureMessages?.join('\n')}`),
+  ])
 }
 
 /** Playwright's JSON report. */

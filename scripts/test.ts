@@ -7,7 +7,14 @@ import os from 'node:os'
 import path from 'node:path'
 import { runChecks } from './check.ts'
 import { runStep } from './steps.ts'
-import { addCounts, type Counts, NO_COUNTS, readPlaywrightReport, readVitestReport } from './test-counts.ts'
+import {
+  addCounts,
+  type Counts,
+  NO_COUNTS,
+  readPlaywrightReport,
+  readVitestFailures,
+  readVitestReport,
+} from './test-counts.ts'
 import { findChromium, findElectronRuntime, findKcat } from './test-tools.ts'
 
 const reports = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-test-'))
@@ -67,6 +74,10 @@ else {
     await endToEnd('packaged', env)
   } else skip('the packaged app', 'this test runs on Linux only')
 }
+
+// CI may keep only the end of the output.
+for (const name of ['unit', 'wire', 'components'])
+  for (const failure of readVitestFailures(report(name))) process.stdout.write(`\nFAILED ${failure}\n`)
 
 const skippedText = counts.skipped > 0 ? `, ${counts.skipped} skipped` : ''
 process.stdout.write(`\n${counts.passed} passed, ${counts.failed} failed${skippedText}\n`)

@@ -12,6 +12,7 @@ import {
   openController,
 } from '../testing/controller-fixture.ts'
 import type { MemoryDisk } from '../testing/memory-disk.ts'
+import { testSeeds } from '../testing/run-counts.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { ZERO_UUID } from '../wire/reader.ts'
 import { allocateProducerIds } from './producer-id-commands.ts'
@@ -203,7 +204,7 @@ describe('a controller with metadata snapshots', () => {
     await expect(openController({ disk, clock: first.clock })).rejects.toThrow('has no snapshot')
   })
 
-  it.each(Array.from({ length: 40 }, (_, seed) => seed))(
+  it.each(testSeeds(40))(
     'keeps all acknowledged records when the process is killed (seed %i)',
     async (seed) => {
       const random = new SeededRandom(seed)
@@ -222,7 +223,7 @@ describe('a controller with metadata snapshots', () => {
     },
   )
 
-  it.each(Array.from({ length: 40 }, (_, seed) => seed))(
+  it.each(testSeeds(40))(
     'keeps at least the records in the snapshot after a power failure, without gaps (seed %i)',
     async (seed) => {
       const random = new SeededRandom(seed)

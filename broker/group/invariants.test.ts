@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
 import { GroupFixture, type TrackedPromise } from '../testing/group-fixture.ts'
+import { testSeeds } from '../testing/run-counts.ts'
 import type { JoinGroupResponseInput } from '../wire/generated/join-group.ts'
 import type { SyncGroupResponseInput } from '../wire/generated/sync-group.ts'
 
@@ -140,8 +141,7 @@ function check(fixture: GroupFixture, clients: readonly Client[], highestGenerat
 }
 
 describe('a group with random clients', () => {
-  it.each(Array.from({ length: 25 }, (_, seed) => seed + 1))(
-    'never decreases the generation or assigns a partition twice (seed %i)',
-    (seed) => run(seed),
+  it.each(testSeeds(25))('never decreases the generation or assigns a partition twice (seed %i)', (seed) =>
+    run(seed),
   )
 })

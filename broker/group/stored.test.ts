@@ -83,12 +83,13 @@ describe('committed offsets', () => {
   })
 
   it('expire when the group was empty for the retention time', async () => {
-    const fixture = new GroupFixture()
+    const offsetsRetentionMs = 3_600_000
+    const fixture = new GroupFixture({ settings: { offsetsRetentionMs } })
     const { a, b, generation } = await fixture.stablePair()
     fixture.commit({ memberId: a, generationId: generation, offset: 5 })
     await fixture.settle()
     fixture.leave([{ memberId: a }, { memberId: b }])
-    await fixture.advance(7 * DAY_MS - 1_000)
+    await fixture.advance(offsetsRetentionMs - 1_000)
     expect(await fixture.committedOffset()).toBe(5)
     await fixture.advance(601_000)
     expect(await fixture.committedOffset()).toBe(-1)

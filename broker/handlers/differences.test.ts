@@ -3,12 +3,9 @@ import { API_HISTORY } from '../base/kafka-releases.ts'
 import { DIFFERENCES } from './differences.ts'
 import { brokerTable, controllerTable } from './table.ts'
 
-/** Kafka's nodes use Envelope, but this cluster does not need it. */
-const ENVELOPE_API_KEY = 58
-
 describe('the list of differences from Apache Kafka', () => {
   it('refers only to existing APIs', () => {
-    const known = new Set([...brokerTable.keys(), ...controllerTable.keys(), ENVELOPE_API_KEY])
+    const known = new Set([...brokerTable.keys(), ...controllerTable.keys()])
     for (const { key, text } of DIFFERENCES) expect(key === null || known.has(key), text).toBe(true)
   })
 

@@ -4,6 +4,7 @@ import { SeededRandom } from '../base/random.ts'
 import { COMPACTED, compactNow, endTransaction, put, readBatches } from '../testing/compaction-fixture.ts'
 import { openTestLog, TEST_LOG_DIRECTORY } from '../testing/log-fixture.ts'
 import type { MemoryDisk } from '../testing/memory-disk.ts'
+import { CASE_STEP } from '../testing/run-counts.ts'
 
 const CONFIG = { ...COMPACTED, segmentBytes: 700, indexIntervalBytes: 100 }
 
@@ -106,7 +107,7 @@ describe('a log after a crash during compaction', () => {
     expect(changeCount).toBeGreaterThan(20)
     expect(log.sizeBytes).toBeLessThan(previousBytes)
     expect(committedValues(log)).toEqual(expected.state)
-    for (let killAt = 0; killAt < changeCount; killAt += 1) {
+    for (let killAt = 0; killAt < changeCount; killAt += CASE_STEP) {
       const crashed = await createLog()
       crashed.disk.changesUntilKill = killAt
       await compactNow(crashed.log).catch(() => null)
@@ -124,7 +125,7 @@ describe('a log after a crash during compaction', () => {
     disk.bytesUntilKill = 1_000_000
     await compactNow(log)
     const byteCount = 1_000_000 - disk.bytesUntilKill
-    for (let killAt = 0; killAt < byteCount; killAt += 37) {
+    for (let killAt = 0; killAt < byteCount; killAt += 37 * CASE_STEP) {
       const crashed = await createLog()
       crashed.disk.bytesUntilKill = killAt
       await compactNow(crashed.log).catch(() => null)
@@ -140,7 +141,7 @@ describe('a log after a crash during compaction', () => {
   it('is complete when recovery crashes too', async () => {
     const { log } = await createLog()
     const expected = { state: committedValues(log), end: log.logEndOffset, point: log.recoveryPoint }
-    for (let first = 0; first < 60; first += 1) {
+    for (let first = 0; first < 60; first += CASE_STEP) {
       const crashed = await createLog()
       crashed.disk.changesUntilKill = first
       await compactNow(crashed.log).catch(() => null)

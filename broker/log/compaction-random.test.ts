@@ -9,6 +9,7 @@ import { SeededRandom } from '../base/random.ts'
 import { COMPACTED, compactNow, readBatches } from '../testing/compaction-fixture.ts'
 import { openTestLog, TEST_LOG_DIRECTORY } from '../testing/log-fixture.ts'
 import { MemoryDisk } from '../testing/memory-disk.ts'
+import { runCount } from '../testing/run-counts.ts'
 import { encodeMarkerBatch } from '../wire/control-record.ts'
 import { encodeBatch } from '../wire/record-batch-records.ts'
 import type { PartitionLog } from './partition-log.ts'
@@ -20,7 +21,7 @@ import type { PartitionLog } from './partition-log.ts'
  * test prints its seed and its last steps.
  */
 
-const SEEDS = 100
+const SEEDS = runCount(100)
 const STEPS = 120
 const DELETE_RETENTION_MS = 1_000
 const IDEMPOTENT_PRODUCER = 100

@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
 import { append, openTestLog, readAll, TEST_LOG_DIRECTORY } from '../testing/log-fixture.ts'
 import type { MemoryDisk } from '../testing/memory-disk.ts'
+import { CASE_STEP, runCount } from '../testing/run-counts.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { splitBatches } from '../wire/record-batch.ts'
 
@@ -24,7 +25,7 @@ describe('a log after a crash', () => {
       return 1_000_000 - disk.bytesUntilKill
     })()
     expect(totalBytes).toBeGreaterThan(900)
-    for (let killAt = 0; killAt < totalBytes; killAt += 1) {
+    for (let killAt = 0; killAt < totalBytes; killAt += CASE_STEP) {
       const { log, disk } = openTestLog({ config: CONFIG })
       disk.bytesUntilKill = killAt
       let acknowledgedCount = 0
@@ -82,7 +83,7 @@ describe('a log after a crash', () => {
     const { log, disk } = openTestLog({ config: CONFIG })
     for (let index = 0; index < 30; index += 1) append(log, [`value-${index}`])
     const random = new SeededRandom(3)
-    for (let round = 0; round < 300; round += 1) {
+    for (let round = 0; round < runCount(300); round += 1) {
       const copy = disk.clone()
       const files = logFiles(copy)
       const path = files[random.below(files.length)] ?? ''

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { assert } from '../base/assert.ts'
 import { SeededRandom } from '../base/random.ts'
+import { testSeeds } from '../testing/run-counts.ts'
 import { checkFetchPosition, type EpochEnd, type LogState, truncationOffset } from './fetch-position.ts'
 import { Raft, type RaftEffect, type RaftVote } from './raft.ts'
 
@@ -368,7 +369,7 @@ describe('a Raft quorum', () => {
     expect(follower.log).toEqual(quorum.leader?.log)
   })
 
-  it.each(Array.from({ length: 60 }, (_, seed) => seed + 1))(
+  it.each(testSeeds(60))(
     'commits the same records on all voters when messages are lost (seed %i)',
     (seed) => {
       const quorum = new Quorum(seed % 2 === 0 ? 3 : 5, seed)

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../base/random.ts'
+import { testSeeds } from '../testing/run-counts.ts'
 import { errorNameOf, KafkaError } from '../wire/kafka-error.ts'
 import { InFlight } from './in-flight.ts'
 import { RECORD_STATE_IDS } from './ranges.ts'
@@ -227,7 +228,7 @@ class Model {
 }
 
 describe('in-flight records of random members', () => {
-  it.each(Array.from({ length: 30 }, (_, index) => index + 1))('keep the invariants (seed %i)', (seed) => {
+  it.each(testSeeds(30))('keep the invariants (seed %i)', (seed) => {
     const random = new SeededRandom(seed)
     const limits = { maxDeliveryCount: 2 + random.below(4), maxRecordLocks: 20 + random.below(60) }
     const end = 200

@@ -1,6 +1,7 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { BufferPool } from '../base/buffer-pool.ts'
+import { runCount } from '../testing/run-counts.ts'
 import { FrameAssembler, frameOf } from './frame.ts'
 import { KafkaError } from './kafka-error.ts'
 
@@ -68,7 +69,7 @@ describe('FrameAssembler', () => {
           expect(pool).toMatchObject({ openLeaseCount: 0, leasedBytes: 0 })
         },
       ),
-      { seed: 12, numRuns: 40 },
+      { seed: 12, numRuns: runCount(40) },
     )
   })
 

@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { CASE_STEP, runCount } from '../testing/run-counts.ts'
 import type { MessageCodec } from './codec.ts'
 import { KafkaError } from './kafka-error.ts'
 import { Reader } from './reader.ts'
@@ -9,8 +10,8 @@ import { defaultOf, includes, messageArbitrary, nonDefaultValue } from './testin
 import { Writer } from './writer.ts'
 
 const SEED = 20_260_801
-const ROUND_TRIPS_PER_VERSION = 12
-const MUTATIONS_PER_VERSION = 40
+const ROUND_TRIPS_PER_VERSION = runCount(12)
+const MUTATIONS_PER_VERSION = runCount(40)
 
 interface Message {
   readonly name: string
@@ -55,7 +56,7 @@ describe.each(messages)('$name', (message) => {
     for (const version of versions) {
       const [value] = fc.sample(messageArbitrary(message.fields, version), { numRuns: 1, seed: SEED })
       const bytes = encode(message, value, version)
-      for (let length = 0; length < bytes.length; length++) {
+      for (let length = 0; length < bytes.length; length += CASE_STEP) {
         expect(outcome(message, bytes.subarray(0, length), version)).toBe('INVALID_REQUEST')
       }
     }

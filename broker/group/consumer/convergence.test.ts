@@ -3,10 +3,12 @@
  * ever has two owners. After the last change, every partition gets an owner. The test checks the properties of the
  * KIP-848 models: NoDoubleClientAssignment, ValidMemberEpoch, EventuallyConverges.
  */
+
 import assert from 'node:assert/strict'
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
 import { GroupFixture } from '../../testing/group-fixture.ts'
+import { testSeeds } from '../../testing/run-counts.ts'
 import {
   ClassicProtocolClient,
   ConsumerProtocolClient,
@@ -165,7 +167,7 @@ async function run(seed: number, mix: 'consumer' | 'mixed'): Promise<void> {
   expect(simulation.fixture.clock.pendingCount).toBe(0)
 }
 
-const SEEDS = Array.from({ length: 20 }, (_, seed) => seed + 1)
+const SEEDS = testSeeds(20)
 
 describe('a consumer group under random changes', () => {
   it.each(SEEDS)('never assigns a partition twice, and converges (seed %i)', (seed) => run(seed, 'consumer'))

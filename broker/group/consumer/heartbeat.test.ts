@@ -356,11 +356,11 @@ describe('committed offsets of a consumer group', () => {
   })
 
   it('expire, and the empty group is deleted with its last offset', async () => {
-    const fixture = new GroupFixture()
+    const fixture = new GroupFixture({ settings: { offsetsRetentionMs: 3_600_000 } })
     await heartbeat(fixture, { memberId: 'a' })
     fixture.commit({ memberId: 'a', generationId: 1, knowsGroupErrors: true })
     await heartbeat(fixture, { memberId: 'a', memberEpoch: -1 })
-    await fixture.advance(8 * 24 * 3_600_000)
+    await fixture.advance(2 * 3_600_000)
     expect(fixture.coordinator.listGroups()).toEqual([])
   })
 })

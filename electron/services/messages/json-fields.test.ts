@@ -1,5 +1,6 @@
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
+import { runCount } from '#broker/testing/run-counts'
 import { jsonFields } from './json-fields.ts'
 
 const fieldsOf = (text: string, ...names: string[]) => {
@@ -79,7 +80,7 @@ describe('jsonFields', () => {
           changed === null ? text : `${text.slice(0, at)}${changed.character}${text.slice(at + 1)}`
         expect(fieldsOf(tested) !== null).toBe(isJsonObject(tested))
       }),
-      { seed: 1, numRuns: 2_000 },
+      { seed: 1, numRuns: runCount(2_000) },
     )
   })
 })

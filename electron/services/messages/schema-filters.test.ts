@@ -2,11 +2,13 @@
  * Filters decode as little of a payload as possible. They must select the same records as filters on the displayed
  * text.
  */
+
 import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import type { SchemaText } from '#broker/serde/schema-codec'
 import { withSchemaFrame } from '#broker/serde/schema-frame'
+import { runCount } from '#broker/testing/run-counts'
 import { RecordView } from '#broker/wire/record'
 import { type JsonSpan, jsonChildren, jsonRoot, jsonText } from '#contract/json-outline'
 import type { FilterOperator, RecordFilter } from '#contract/messages'
@@ -111,7 +113,7 @@ describe('a filter has the same result for a payload and for its text', () => {
         const bytes = payload.subarray(0, Math.max(0, payload.length - missing))
         expectSameResult(decoderFor('AVRO', schema), bytes, random)
       }),
-      { seed: 1, numRuns: 2_000 },
+      { seed: 1, numRuns: runCount(2_000) },
     )
   })
 
@@ -144,7 +146,7 @@ describe('a filter has the same result for a payload and for its text', () => {
         const payload = decoder.codec.encode(JSON.stringify(value))
         expectSameResult(decoder, payload.subarray(0, Math.max(0, payload.length - missing)), random)
       }),
-      { seed: 1, numRuns: 500 },
+      { seed: 1, numRuns: runCount(500) },
     )
   })
 
@@ -158,7 +160,7 @@ describe('a filter has the same result for a payload and for its text', () => {
           expectSameResult(decoder, Buffer.from(text), random)
         },
       ),
-      { seed: 1, numRuns: 300 },
+      { seed: 1, numRuns: runCount(300) },
     )
   })
 })

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../../base/random.ts'
+import { testSeeds } from '../../../testing/run-counts.ts'
 import type { Uuid } from '../../../wire/reader.ts'
 import { type Assignment, hasPartition, NO_PARTITIONS, partitionCount } from '../assignment.ts'
 import type { AssignedMember, Assignor, AssignorInput } from './assignor.ts'
@@ -134,7 +135,7 @@ describe('uniform', () => {
 })
 
 describe.each(ASSIGNORS)('%s under random changes', (_, assign) => {
-  const seeds = Array.from({ length: 40 }, (_, seed) => seed + 1)
+  const seeds = testSeeds(40)
 
   it.each(seeds)('assigns each partition once, evenly, and becomes stable (seed %i)', (seed) => {
     const random = new SeededRandom(seed)
@@ -202,25 +203,20 @@ function checkEven(input: AssignorInput, assignments: ReadonlyMap<string, Assign
 }
 
 describe('the uniform assignor', () => {
-  it.each(Array.from({ length: 30 }, (_, seed) => seed + 1))(
-    'moves only the partitions that a new member needs (seed %i)',
-    (seed) => {
-      const random = new SeededRandom(seed)
-      const counts: Record<Uuid, number> = { t1: 1 + random.below(30), t2: 1 + random.below(30) }
-      const totalCount = (counts['t1'] ?? 0) + (counts['t2'] ?? 0)
-      const ids = Array.from({ length: 2 + random.below(6) }, (_, index) => `m${index}`)
-      const topics = ['t1', 't2']
-      const first = assignUniformly(
-        inputOf(Object.fromEntries(ids.map((id) => [id, member(topics)])), counts),
-      )
-      const largerGroup = Object.fromEntries(
-        [...ids, `n${random.below(100)}`].map((id) => [
-          id,
-          member(topics, { last: first.get(id) ?? NO_PARTITIONS }),
-        ]),
-      )
-      const second = assignUniformly(inputOf(largerGroup, counts))
-      expect(movedCount(first, second)).toBeLessThanOrEqual(Math.ceil(totalCount / (ids.length + 1)))
-    },
-  )
+  it.each(testSeeds(30))('moves only the partitions that a new member needs (seed %i)', (seed) => {
+    const random = new SeededRandom(seed)
+    const counts: Record<Uuid, number> = { t1: 1 + random.below(30), t2: 1 + random.below(30) }
+    const totalCount = (counts['t1'] ?? 0) + (counts['t2'] ?? 0)
+    const ids = Array.from({ length: 2 + random.below(6) }, (_, index) => `m${index}`)
+    const topics = ['t1', 't2']
+    const first = assignUniformly(inputOf(Object.fromEntries(ids.map((id) => [id, member(topics)])), counts))
+    const largerGroup = Object.fromEntries(
+      [...ids, `n${random.below(100)}`].map((id) => [
+        id,
+        member(topics, { last: first.get(id) ?? NO_PARTITIONS }),
+      ]),
+    )
+    const second = assignUniformly(inputOf(largerGroup, counts))
+    expect(movedCount(first, second)).toBeLessThanOrEqual(Math.ceil(totalCount / (ids.length + 1)))
+  })
 })

@@ -1,0 +1,17 @@
+/**
+ * The number of runs of randomized tests and crash tests. `npm run check` sets LOUPE_QUICK_TESTS, and runs a tenth of
+ * the cases. `npm test` runs all cases.
+ */
+
+/** The increment of a loop over all cases, such as all crash points. */
+export const CASE_STEP = process.env['LOUPE_QUICK_TESTS'] === '1' ? 10 : 1
+
+/** Returns `fullCount`, or a tenth of it in a quick run. */
+export function runCount(fullCount: number): number {
+  return Math.ceil(fullCount / CASE_STEP)
+}
+
+/** Returns the seeds from 1 to `runCount(fullCount)`. */
+export function testSeeds(fullCount: number): number[] {
+  return Array.from({ length: runCount(fullCount) }, (_, index) => index + 1)
+}
