@@ -14,7 +14,7 @@ describe('fillTemplate', () => {
     expect(fill(text)).toBe(text)
   })
 
-  it('replaces expressions with the time, the key and words', () => {
+  it('expands {{now}}, {{key}} and {{pick}}', () => {
     expect(fill('{{now}}|{{now ms}}|{{key}}|{{ pick "New York" }}')).toBe(
       '2026-01-02T00:00:00.000Z|1767312000000|c-1|New York',
     )
@@ -78,7 +78,7 @@ describe('fillTemplate', () => {
     }
   })
 
-  it('accepts the sample of every template value', () => {
+  it('accepts the example of every template function', () => {
     for (const { sample } of TEMPLATE_VALUES) expect(problemOf(`{{${sample}}}`), sample).toBeNull()
   })
 })

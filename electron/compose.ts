@@ -47,10 +47,10 @@ import { createTransactionsService } from './services/transactions/transactions-
 import { createUsersService } from './services/users/users-service.ts'
 import { createWorkspaceService } from './services/workspace/workspace-service.ts'
 import { Database } from './store/database.ts'
-import { PlanStore } from './store/plan-store.ts'
 import { ProfileStore } from './store/profile-store.ts'
 import { SecretStore } from './store/secret-store.ts'
 import { SettingsStore } from './store/settings-store.ts'
+import { StagedChangesStore } from './store/staged-changes-store.ts'
 import { WorkspaceStore } from './store/workspace-store.ts'
 import { openSqlPort } from './terminal/sql-port.ts'
 import { type RunTerminalQuery, runTerminalQuery } from './terminal/terminal-query.ts'
@@ -219,7 +219,7 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
       users: createUsersService(connections),
       schemas: createSchemasService(connections, schemas),
       changes: createChangesService(connections, {
-        plans: new PlanStore(platform.dataDirectory, logger.child('changes')),
+        plans: new StagedChangesStore(platform.dataDirectory, logger.child('changes')),
         nameOf: (connectionId) => connections.nameOf(connectionId),
         clock,
       }),

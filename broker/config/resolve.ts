@@ -93,10 +93,7 @@ export function describeTopicConfigs(
   )
 }
 
-/**
- * Describes the configs in `names` of a client metrics subscription, or all configs of the subscription.
- * Ignores unknown names.
- */
+/** Describes the configs of a client metrics subscription, optionally filtered by `names`. Ignores unknown names. */
 export function describeClientMetricsConfigs(
   overrides: ConfigValues,
   names: readonly string[] | null = null,

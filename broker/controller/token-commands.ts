@@ -9,7 +9,7 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import type { MetadataRecord } from '../wire/metadata-record.ts'
 import type { Decision } from './decision.ts'
 
-/** The time, the client, and the settings. */
+/** The context of a delegation token request. */
 export interface TokenContext {
   readonly nowMs: number
   /** The client, for example `User:alice`. */

@@ -63,8 +63,8 @@ describe('joining', () => {
   })
 
   it.each([
-    ['a session below the minimum', { sessionTimeoutMs: 5_999 }, 'INVALID_SESSION_TIMEOUT'],
-    ['a session above the maximum', { sessionTimeoutMs: 1_800_001 }, 'INVALID_SESSION_TIMEOUT'],
+    ['a session timeout below the minimum', { sessionTimeoutMs: 5_999 }, 'INVALID_SESSION_TIMEOUT'],
+    ['a session timeout above the maximum', { sessionTimeoutMs: 1_800_001 }, 'INVALID_SESSION_TIMEOUT'],
     ['a group without a name', { groupId: '' }, 'INVALID_GROUP_ID'],
     ['a group with a name that is too long', { groupId: 'g'.repeat(8_001) }, 'INVALID_GROUP_ID'],
     ['a static member id that is too long', { groupInstanceId: 'i'.repeat(8_001) }, 'INVALID_REQUEST'],

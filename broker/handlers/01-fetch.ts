@@ -46,10 +46,10 @@ export const fetchHandler = brokerHandler({
     const throttled = throttledResponse(request, context)
     if (throttled !== null) return throttled
     const plan = context.services.fetchSessions.plan(request, context.version)
-    const first = attempt(request, plan, context, { isFirst: true })
+    const first = attemptFetch(request, plan, context, { isFirst: true })
     if (isEnough(request, first.results)) return respond(plan, first, context)
     const watched = first.results.flatMap(({ partition }) => (partition === null ? [] : [partition]))
-    const growth = trackGrowth(watched, isolationOf(request))
+    const appendedBytes = trackAppendedBytes(watched, isolationOf(request))
     const hasLeaderChanged = trackLeadership(watched)
     const firstBytes = bytesOf(first.results)
     first.lease.release()
@@ -58,14 +58,15 @@ export const fetchHandler = brokerHandler({
       context.services.replicas.wait(
         {
           check: () => {
-            const shouldRead = firstBytes + growth() >= request.minBytes || hasLeaderChanged()
+            const shouldRead = firstBytes + appendedBytes() >= request.minBytes || hasLeaderChanged()
             if (!shouldRead) return false
-            const latest = attempt(request, plan, context)
+            const latest = attemptFetch(request, plan, context)
             if (isEnough(request, latest.results)) sufficientRead = latest
             else latest.lease.release()
             return sufficientRead !== null
           },
-          complete: () => resolve(respond(plan, sufficientRead ?? attempt(request, plan, context), context)),
+          complete: () =>
+            resolve(respond(plan, sufficientRead ?? attemptFetch(request, plan, context), context)),
         },
         { partitions: watched, maxWaitMs: request.maxWaitMs, signal: context.session.closed },
       )
@@ -75,8 +76,9 @@ export const fetchHandler = brokerHandler({
 })
 
 /**
- * A consumer above its quota gets no records, also on a new connection. Null within the quota. Kafka also discards the response
- * that first exceeds the quota. Loupe sends it, so that a batch larger than the quota cannot block the consumer.
+ * Returns an empty response if the consumer exceeds its quota, even on a new connection. Otherwise, returns null. Kafka
+ * also discards the response that first exceeds the quota. Loupe sends it, so that a batch larger than the quota cannot
+ * block the consumer.
  */
 function throttledResponse(
   request: FetchRequest,
@@ -89,7 +91,7 @@ function throttledResponse(
     0,
   )
   if (throttleTimeMs === 0) return null
-  // An existing session continues with its next epoch. The broker opens no session.
+  // An existing session continues with its next epoch. A throttled fetch does not create a new session.
   const sessionId =
     request.sessionEpoch > 0 ? services.fetchSessions.plan(request, version).sessionId : NO_SESSION_ID
   return { throttleTimeMs, errorCode: 0, sessionId, responses: [] }
@@ -106,7 +108,7 @@ interface FetchAttempt {
   readonly followerId: number | null
 }
 
-function attempt(
+function attemptFetch(
   request: FetchRequest,
   plan: FetchPlan,
   { services, version, buffers, session, clientId }: RequestContext<BrokerServices>,
@@ -186,7 +188,7 @@ function bytesOf(results: readonly TargetResult[]): number {
  * Returns a function that returns the bytes added to the partitions since this call. It counts only bytes that readers
  * with this isolation level can read. The broker uses the number to avoid reads that would return too few records.
  */
-function trackGrowth(partitions: readonly Partition[], isolation: IsolationLevel): () => number {
+function trackAppendedBytes(partitions: readonly Partition[], isolation: IsolationLevel): () => number {
   const before = partitions.map((partition) => ({
     sizeBytes: partition.log.sizeBytes,
     visibleEnd: partition.visibleEnd(isolation),

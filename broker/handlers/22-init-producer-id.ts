@@ -29,7 +29,7 @@ export const initProducerIdHandler = brokerHandler({
     const producer = await services.transactions.initProducer({
       transactionalId,
       timeoutMs: request.transactionTimeoutMs,
-      known: { producerId: request.producerId, producerEpoch: request.producerEpoch },
+      expectedProducer: { producerId: request.producerId, producerEpoch: request.producerEpoch },
     })
     return { errorCode: 0, ...producer }
   },

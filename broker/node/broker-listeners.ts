@@ -89,7 +89,7 @@ export class BrokerListeners {
     return Object.fromEntries(this.#openListeners.map(({ settings, port }) => [settings.name, port]))
   }
 
-  /** The addresses for the registration. The first one is for connections between brokers. */
+  /** The endpoints that the broker registers with the controller. The first one is for connections between brokers. */
   get endpoints(): readonly EndpointImage[] {
     return this.#openListeners.map(({ settings: { name, protocol, advertisedHost }, port }) => ({
       name,
@@ -105,12 +105,12 @@ export class BrokerListeners {
     const listenerUrls = this.#openListeners.map(
       ({ settings: { name }, port }) => `${name}://${host}:${port}`,
     )
-    const advertised = this.endpoints.map(
+    const advertisedUrls = this.endpoints.map(
       (endpoint) => `${endpoint.name}://${endpoint.host}:${endpoint.port}`,
     )
     const addresses = [
       ['listeners', listenerUrls.join(',')],
-      ['advertised.listeners', advertised.join(',')],
+      ['advertised.listeners', advertisedUrls.join(',')],
     ] as const
     if (security === null) return new Map(addresses)
     const protocols = [...listenersOf(this.#options), security.controller].map(

@@ -51,7 +51,7 @@ import { QuorumLeader } from './quorum-leader.ts'
 import { RegisteredSchemas } from './registered-schemas.ts'
 import { createShareGroups, type ShareGroups } from './share-groups.ts'
 
-/** Time limit for reading the metadata log at the start. */
+/** Time limit for reading the metadata log at startup. */
 const CATCH_UP_TIMEOUT_MS = 30 * SECOND_MS
 
 const CATCH_UP_CHECK_MS = 2
@@ -78,21 +78,21 @@ class BrokerNode implements RunningNode {
   readonly #logger: Logger
   readonly #resources = new DisposableStack()
   readonly #ready = deferred<void>()
-  readonly #follower: MetadataFollower
+  readonly #metadataFollower: MetadataFollower
   /** Static configs. The port is set when the listener is open, before the broker serves clients. */
-  readonly #static: Map<string, string>
+  readonly #staticConfigs: Map<string, string>
   readonly #configs: ClusterConfigs
-  readonly #channel: TcpControllerChannel
+  readonly #controllerChannel: TcpControllerChannel
   readonly #logs: LogDirectories
   readonly #replicas: ReplicaManager
   readonly #groups: GroupCoordinator
   readonly #transactions: TransactionCoordinator
-  readonly #verifier: TransactionVerifier
-  readonly #share: ShareGroups
+  readonly #transactionVerifier: TransactionVerifier
+  readonly #shareGroups: ShareGroups
   readonly #autoTopics: AutoTopics
   readonly #producerIds: ProducerIds
   readonly #schemas: RegisteredSchemas
-  readonly #access: AccessControl | null
+  readonly #accessControl: AccessControl | null
   readonly #quotas: ClientQuotas
   readonly #listeners: BrokerListeners
   #lifecycle: BrokerLifecycle | null = null
@@ -111,21 +111,21 @@ class BrokerNode implements RunningNode {
     const leader = new QuorumLeader(options.controllers)
     const clientId = `broker-${options.nodeId}`
     const metadataChannel = new TcpControllerChannel(controllerRuntime, leader, clientId)
-    this.#channel = new TcpControllerChannel(controllerRuntime, leader, clientId)
-    this.#resources.defer(() => this.#channel.close())
+    this.#controllerChannel = new TcpControllerChannel(controllerRuntime, leader, clientId)
+    this.#resources.defer(() => this.#controllerChannel.close())
     this.#resources.defer(() => metadataChannel.close())
-    this.#follower = new MetadataFollower({
+    this.#metadataFollower = new MetadataFollower({
       clock: runtime.clock,
       channel: metadataChannel,
       logger: logger.child('metadata'),
       replicaId: isVoter(options) ? NO_REPLICA : options.nodeId,
       leader,
-      onChange: (changes) => this.#apply(changes),
+      onChange: (changes) => this.#applyMetadataChanges(changes),
     })
-    const { image } = this.#follower
+    const { image } = this.#metadataFollower
     const directories = options.logDirectories.map((path) => findLogDirectory(runtime, { ...options, path }))
-    this.#static = staticConfigsOf(options)
-    this.#configs = new ClusterConfigs({ image, brokerId: options.nodeId, static: this.#static })
+    this.#staticConfigs = staticConfigsOf(options)
+    this.#configs = new ClusterConfigs({ image, brokerId: options.nodeId, static: this.#staticConfigs })
     this.#logs = LogDirectories.open({
       directories,
       runtime,
@@ -143,11 +143,11 @@ class BrokerNode implements RunningNode {
       topicSettings: (topic) => this.#configs.topic(topic),
       settings: () => this.#configs.broker,
       brokerEpoch: () => this.#lifecycle?.brokerEpoch ?? -1,
-      alterPartition: (request) => this.#channel.send(alterPartition, request),
-      assignReplicas: (request) => this.#channel.send(assignReplicasToDirs, request),
+      alterPartition: (request) => this.#controllerChannel.send(alterPartition, request),
+      assignReplicas: (request) => this.#controllerChannel.send(assignReplicasToDirs, request),
       onFatal: options.onFatal,
     })
-    this.#logs.onFailed((failed) => this.#onDirectoryFailed(failed))
+    this.#logs.onFailed((failedDirectory) => this.#onDirectoryFailed(failedDirectory))
     this.#resources.defer(() => this.#replicas.stop())
     const channelsFor = (purpose: string) =>
       new BrokerChannels({
@@ -155,9 +155,13 @@ class BrokerNode implements RunningNode {
         clientId: `broker-${options.nodeId}-${purpose}`,
         addressOf: (brokerId) => image.brokers.get(brokerId)?.endpoints[0] ?? null,
       })
-    this.#autoTopics = new AutoTopics(this.#channel, () => this.#broker, logger.child('topics'))
+    this.#autoTopics = new AutoTopics(
+      this.#controllerChannel,
+      () => this.#brokerConfigs,
+      logger.child('topics'),
+    )
     const shareChannels = channelsFor('share')
-    this.#share = createShareGroups({
+    this.#shareGroups = createShareGroups({
       brokerId: options.nodeId,
       runtime,
       logger: logger.child('share'),
@@ -169,28 +173,28 @@ class BrokerNode implements RunningNode {
       onFatal: options.onFatal,
     })
     this.#resources.defer(() => {
-      this.#share.stop()
+      this.#shareGroups.stop()
       shareChannels.close()
     })
-    for (const listener of this.#share.listeners) this.#replicas.addListener(listener)
+    for (const listener of this.#shareGroups.listeners) this.#replicas.addListener(listener)
     this.#groups = new GroupCoordinator({
       runtime,
       replicas: this.#replicas,
       image,
       settings: () => this.#configs.broker.groups,
       groupSettings: (groupId) => this.#configs.group(groupId),
-      shareStates: this.#share.service.store,
+      shareStates: this.#shareGroups.service.store,
       logger: logger.child('groups'),
     })
     this.#resources.defer(() => this.#groups.stop())
     this.#replicas.addListener(this.#groups)
     const markerChannels = channelsFor('markers')
     const verifyChannels = channelsFor('verify')
-    this.#producerIds = new ProducerIds(this.#channel, () => ({
+    this.#producerIds = new ProducerIds(this.#controllerChannel, () => ({
       brokerId: options.nodeId,
       brokerEpoch: this.#lifecycle?.brokerEpoch ?? -1,
     }))
-    this.#verifier = new TransactionVerifier({
+    this.#transactionVerifier = new TransactionVerifier({
       clock: runtime.clock,
       channels: verifyChannels,
       coordinatorOf: (transactionalId) => coordinatorOf(image, transactionalId),
@@ -222,7 +226,7 @@ class BrokerNode implements RunningNode {
     this.#replicas.addListener(this.#transactions)
     this.#quotas = new ClientQuotas(
       runtime.clock,
-      () => this.#broker.quotaWindow,
+      () => this.#brokerConfigs.quotaWindow,
       options.security?.internal.username,
     )
     const bootstrapServers = () =>
@@ -234,23 +238,26 @@ class BrokerNode implements RunningNode {
     this.#resources.defer(() => audit.stop())
     this.#resources.defer(() => this.#schemas.stop())
     const settings = securitySettingsFrom(this.#configs.sources)
-    this.#access = createAccessControl(
+    this.#accessControl = createAccessControl(
       { settings, logger: logger.child('access') },
       options.security,
       audit.add,
     )
-    const services = this.#services()
+    const services = this.#createServices()
     if (options.mbeans !== undefined)
-      registerBrokerMBeans(options.mbeans, services, { follower: this.#follower, state: () => this.#state })
+      registerBrokerMBeans(options.mbeans, services, {
+        follower: this.#metadataFollower,
+        state: () => this.#state,
+      })
     this.#listeners = new BrokerListeners({
       runtime,
       logger,
       host: options.host,
       port: options.port,
       security: options.security,
-      access: this.#access,
+      access: this.#accessControl,
       settings,
-      configs: () => this.#broker,
+      configs: () => this.#brokerConfigs,
       services,
       mbeans: options.mbeans,
       release: options.release,
@@ -270,12 +277,12 @@ class BrokerNode implements RunningNode {
   async start(): Promise<void> {
     this.#resources.defer(() => this.#listeners.close())
     await this.#listeners.open()
-    for (const [name, value] of this.#listeners.configs) this.#static.set(name, value)
-    this.#runInBackground(this.#follower.run())
-    this.#resources.defer(() => this.#follower.stop())
+    for (const [name, value] of this.#listeners.configs) this.#staticConfigs.set(name, value)
+    this.#runInBackground(this.#metadataFollower.run())
+    this.#resources.defer(() => this.#metadataFollower.stop())
     const lifecycle = new BrokerLifecycle({
       clock: this.#runtime.clock,
-      channel: this.#channel,
+      channel: this.#controllerChannel,
       logger: this.#logger.child('lifecycle'),
       identity: {
         brokerId: this.#options.nodeId,
@@ -286,18 +293,20 @@ class BrokerNode implements RunningNode {
         onlineDirectories: () => this.#logs.onlineIds,
         failedDirectories: () => this.#logs.failedIds,
       },
-      heartbeatIntervalMs: this.#broker.brokerHeartbeatIntervalMs,
-      metadataOffset: () => this.#follower.image.lastOffset,
+      heartbeatIntervalMs: this.#brokerConfigs.brokerHeartbeatIntervalMs,
+      metadataOffset: () => this.#metadataFollower.image.lastOffset,
     })
     this.#lifecycle = lifecycle
     await lifecycle.register()
     await this.#waitFor(
-      () => this.#follower.image.lastOffset >= lifecycle.brokerEpoch && this.#hasAppliedChanges,
+      () => this.#metadataFollower.image.lastOffset >= lifecycle.brokerEpoch && this.#hasAppliedChanges,
     )
     await this.#replicas.whenUpToDate()
     this.#replicas.removeStrays()
     await lifecycle.waitUntilUnfenced()
-    await this.#waitFor(() => this.#follower.image.brokers.get(this.#options.nodeId)?.isFenced === false)
+    await this.#waitFor(
+      () => this.#metadataFollower.image.brokers.get(this.#options.nodeId)?.isFenced === false,
+    )
     this.#runInBackground(lifecycle.run())
     this.#state = BROKER_STATE.running
     this.#ready.resolve()
@@ -306,7 +315,7 @@ class BrokerNode implements RunningNode {
   async stop({ isControllerUp } = { isControllerUp: true }): Promise<void> {
     this.#state = BROKER_STATE.pendingControlledShutdown
     if (!isControllerUp) this.#lifecycle?.stopWithoutController('the controller is down')
-    else if (!this.#broker.isControlledShutdownEnabled)
+    else if (!this.#brokerConfigs.isControlledShutdownEnabled)
       this.#lifecycle?.stopWithoutController('controlled.shutdown.enable is false')
     else await this.#lifecycle?.shutDown()
     await this.#resources.dispose()
@@ -343,26 +352,27 @@ class BrokerNode implements RunningNode {
   }
 
   /** Reports the failure to the controller immediately. Stops the broker if all its log directories have failed. */
-  #onDirectoryFailed(failed: FailedDirectory): void {
-    this.#replicas.markDirectoryOffline(failed)
+  #onDirectoryFailed(failedDirectory: FailedDirectory): void {
+    this.#replicas.markDirectoryOffline(failedDirectory)
     if (this.#logs.online.length > 0) {
       this.#lifecycle?.sendHeartbeat()
       return
     }
     const message =
       'All log directories of the broker have failed, so the broker stops. Repair a directory and start the broker again'
-    this.#logger.error(message, { lastPath: failed.path })
-    this.#options.onStorageLost(new KafkaError('KAFKA_STORAGE_ERROR', `${message} (${failed.path})`))
+    this.#logger.error(message, { lastPath: failedDirectory.path })
+    this.#options.onStorageLost(new KafkaError('KAFKA_STORAGE_ERROR', `${message} (${failedDirectory.path})`))
   }
 
-  get #broker(): BrokerConfigs {
+  get #brokerConfigs(): BrokerConfigs {
     return this.#configs.broker
   }
 
-  #apply(changes: ImageChanges): void {
+  #applyMetadataChanges(changes: ImageChanges): void {
     this.#hasAppliedChanges = true
-    if (changes.haveQuotasChanged) this.#quotas.update(this.#follower.image.security.quotas)
-    if (changes.haveAclsChanged) this.#access?.update(this.#follower.image.security.acls.values())
+    if (changes.haveQuotasChanged) this.#quotas.update(this.#metadataFollower.image.security.quotas)
+    if (changes.haveAclsChanged)
+      this.#accessControl?.update(this.#metadataFollower.image.security.acls.values())
     for (const { type, name } of changes.configResources) {
       this.#configs.forget(type, name)
       if (type === CONFIG_RESOURCE.TOPIC) this.#replicas.applySettings(name)
@@ -386,33 +396,33 @@ class BrokerNode implements RunningNode {
     })
   }
 
-  #services(): BrokerServices {
+  #createServices(): BrokerServices {
     return {
       brokerId: this.#options.nodeId,
       clusterId: this.#options.clusterId,
       release: this.#options.release,
       runtime: this.#runtime,
       logger: this.#logger.child('requests'),
-      image: this.#follower.image,
+      image: this.#metadataFollower.image,
       configs: this.#configs,
       replicas: this.#replicas,
       logs: this.#logs,
       groups: this.#groups,
-      controller: this.#channel,
-      fetchSessions: new FetchSessionCache(this.#runtime, this.#broker.fetchSessionCacheSlots),
+      controller: this.#controllerChannel,
+      fetchSessions: new FetchSessionCache(this.#runtime, this.#brokerConfigs.fetchSessionCacheSlots),
       transactions: this.#transactions,
-      verifier: this.#verifier,
+      verifier: this.#transactionVerifier,
       producerIds: this.#producerIds,
       quotas: this.#quotas,
       tokenSecretKey: securitySettingsFrom(this.#configs.sources).tokens.secretKey,
       requestTopics: (topics) => this.#autoTopics.request(topics),
       schemas: this.#schemas,
-      share: this.#share.service,
+      share: this.#shareGroups.service,
       telemetry: new ClientTelemetry({
         clock: this.#runtime.clock,
         newId: () => newUuid(this.#runtime.random),
-        subscriptions: () => telemetrySubscriptionsOf(this.#follower.image),
-        maxBytes: () => this.#broker.telemetryMaxBytes,
+        subscriptions: () => telemetrySubscriptionsOf(this.#metadataFollower.image),
+        maxBytes: () => this.#brokerConfigs.telemetryMaxBytes,
       }),
       handlers: () => brokerTable,
     }

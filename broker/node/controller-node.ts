@@ -63,11 +63,11 @@ export async function startControllerNode(
 }
 
 async function open(
-  listenRuntime: Runtime,
+  baseRuntime: Runtime,
   options: NodeOptions,
   { logger, resources }: { readonly logger: Logger; readonly resources: DisposableStack },
 ): Promise<RunningNode> {
-  const runtime = withCredentials(listenRuntime, 'controller', options)
+  const runtime = withCredentials(baseRuntime, 'controller', options)
   const sources = { static: options.configs, dynamicDefault: new Map(), dynamic: new Map() }
   const configs = brokerConfigsFrom(sources)
   const { security } = options
@@ -143,12 +143,19 @@ async function open(
         voter.nodeId === options.nodeId ? { ...voter, port: ownPort } : voter,
       ),
   })
-  const definition = security?.controller ?? { name: CONTROLLER_LISTENER, protocol: 'PLAINTEXT' }
-  const context = { settings, security, access: null, image: controller.image, clock: runtime.clock, logger }
+  const listenerSettings = security?.controller ?? { name: CONTROLLER_LISTENER, protocol: 'PLAINTEXT' }
+  const securityContext = {
+    settings,
+    security,
+    access: null,
+    image: controller.image,
+    clock: runtime.clock,
+    logger,
+  }
   const processor = new RequestLoop({
     handlers: controllerTable,
-    listener: definition.name,
-    security: sessionSecurityOf(definition, context),
+    listener: listenerSettings.name,
+    security: sessionSecurityOf(listenerSettings, securityContext),
     release: NEWEST_RELEASE,
     services,
     logger: logger.child('requests'),
@@ -160,22 +167,22 @@ async function open(
     host: options.host,
     port: options.port,
     maxRequestBytes: configs.socketRequestMaxBytes,
-    maxBytesBeforeAuthentication: usesSasl(definition.protocol)
+    maxBytesBeforeAuthentication: usesSasl(listenerSettings.protocol)
       ? settings.maxBytesBeforeAuthentication
       : undefined,
     maxIdleMs: configs.connectionsMaxIdleMs,
     limits: () => configs,
-    tls: readListenerTls(definition, context),
+    tls: readListenerTls(listenerSettings, securityContext),
     processor,
   })
   if (options.mbeans !== undefined) {
-    options.mbeans.addListener(definition.name, listener, processor.authentications)
+    options.mbeans.addListener(listenerSettings.name, listener, processor.authentications)
     registerControllerMBeans(options.mbeans, controller, runtime.clock)
   }
   const port = await listener.open()
   ownPort = port
   resources.defer(() => listener.close())
-  resources.defer(watchCertificates(listener, definition, context))
+  resources.defer(watchCertificates(listener, listenerSettings, securityContext))
   controller.start()
   resources.defer(() => quorum.stop())
   return {
@@ -197,8 +204,8 @@ async function open(
 }
 
 function leadershipOf({ image, quorum }: Controller): QuorumLeadership {
-  const fenced = [...image.brokers.values()].filter(({ isFenced }) => isFenced)
-  return { epoch: quorum.epoch, fencedBrokers: fenced.map(({ brokerId }) => brokerId) }
+  const fencedBrokers = [...image.brokers.values()].filter(({ isFenced }) => isFenced)
+  return { epoch: quorum.epoch, fencedBrokers: fencedBrokers.map(({ brokerId }) => brokerId) }
 }
 
 function servicesFor(

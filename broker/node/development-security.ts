@@ -15,19 +15,19 @@ import { toTrustStore } from '../security/trust-store.ts'
 import type { ListenerLayout } from './listener-layout.ts'
 
 /** A certificate is replaced this long before it expires. */
-const RENEWAL_MS = 30 * DAY_MS
+const RENEWAL_MARGIN_MS = 30 * DAY_MS
 
 const PASSWORD_BYTES = 18
 
 /** The super user. */
 const ADMIN = 'admin'
 
-/** Clients read the password from this environment variable if it is not in their file. */
+/** Clients read the password from this environment variable if their config file omits it. */
 const PASSWORD_VARIABLE = 'KAFKA_PASSWORD'
 
 const INTERNAL_USER = 'loupe-internal'
 
-/** Keeps the generated passwords of a cluster, as one text. */
+/** Stores the generated passwords of a cluster as a single string. */
 export interface PasswordStore {
   read(): string | null
   write(passwords: string): void
@@ -37,23 +37,25 @@ export interface PasswordStore {
 export function prepareSecurity(options: {
   readonly dataDirectory: string
   readonly layout: ListenerLayout
-  /** With a store, no file contains a password. */
+  /** If set, passwords are saved in this store and are not written to the security folder. */
   readonly passwordStore?: PasswordStore | undefined
 }): ClusterSecurity {
   const { layout, passwordStore } = options
   const folder = path.resolve(options.dataDirectory, SECURITY_FOLDER)
   fs.mkdirSync(folder, { recursive: true, mode: 0o700 })
   const files = new SecretFiles(folder)
-  const passwords = files.passwords(passwordStore)
-  const authority = files.certificate('ca', (nowMs) => createAuthority('Loupe development CA', nowMs))
-  const advertised = layout.listeners.flatMap(({ advertisedHost }) => advertisedHost ?? [])
-  const hosts = [...new Set(['localhost', '127.0.0.1', '::1', os.hostname(), ...advertised])]
-  files.certificate(
+  const passwords = files.loadOrCreatePasswords(passwordStore)
+  const authority = files.loadOrCreateCertificate('ca', (nowMs) =>
+    createAuthority('Loupe development CA', nowMs),
+  )
+  const advertisedHosts = layout.listeners.flatMap(({ advertisedHost }) => advertisedHost ?? [])
+  const hosts = [...new Set(['localhost', '127.0.0.1', '::1', os.hostname(), ...advertisedHosts])]
+  files.loadOrCreateCertificate(
     'broker',
     (nowMs) => createCertificate(authority, { commonName: 'broker', hosts, nowMs }),
-    advertised,
+    advertisedHosts,
   )
-  const admin = files.certificate('admin', (nowMs) =>
+  const admin = files.loadOrCreateCertificate('admin', (nowMs) =>
     createCertificate(authority, { commonName: ADMIN, hosts: [], nowMs }),
   )
   const password = passwords.admin
@@ -85,7 +87,7 @@ export function prepareSecurity(options: {
       'authorizer.class.name': 'org.apache.kafka.metadata.authorizer.StandardAuthorizer',
       'super.users': `User:${ADMIN}`,
       'sasl.enabled.mechanisms': 'PLAIN,SCRAM-SHA-256,SCRAM-SHA-512',
-      'delegation.token.secret.key': passwords.tokens,
+      'delegation.token.secret.key': passwords.tokenSecret,
       'ssl.client.auth': 'requested',
       'ssl.principal.mapping.rules': 'RULE:^CN=([^,]+).*$/$1/,DEFAULT',
       'ssl.keystore.location': path.join(folder, 'broker.pem'),
@@ -94,7 +96,7 @@ export function prepareSecurity(options: {
   }
 }
 
-/** The certificate stays in memory. It has its own CA, so that the certificate of a client cannot replace it. */
+/** Creates the in-memory certificate that nodes use. A separate CA signs it, so that a client cannot pose as a node. */
 function createInternalCertificate() {
   const nowMs = Date.now()
   const authority = createAuthority('Loupe internal CA', nowMs)
@@ -105,7 +107,7 @@ function createInternalCertificate() {
 /** False if the certificate expires soon, or does not contain one of the hosts. */
 function isUsable(certificate: X509Certificate, hosts: readonly string[]): boolean {
   return (
-    Date.parse(certificate.validTo) - Date.now() > RENEWAL_MS &&
+    Date.parse(certificate.validTo) - Date.now() > RENEWAL_MARGIN_MS &&
     hosts.every((host) => (isIpAddress(host) ? certificate.checkIP(host) : certificate.checkHost(host)))
   )
 }
@@ -126,38 +128,38 @@ class SecretFiles {
     return file
   }
 
-  /** Returns the saved passwords, or creates them. Moves the passwords of the file to the store, if there is one. */
-  passwords(store: PasswordStore | undefined): {
+  /** Returns the saved passwords, or creates them. If `store` is given, moves them from the file into the store. */
+  loadOrCreatePasswords(store: PasswordStore | undefined): {
     readonly admin: string
     readonly internal: string
-    readonly tokens: string
+    readonly tokenSecret: string
   } {
     const newPassword = () => randomBytes(PASSWORD_BYTES).toString('base64url')
-    const [admin = newPassword(), internal = newPassword(), tokens = newPassword()] =
+    const [admin = newPassword(), internal = newPassword(), tokenSecret = newPassword()] =
       (this.#read('passwords') ?? store?.read())?.split('\n') ?? []
-    const text = [admin, internal, tokens].join('\n')
+    const text = [admin, internal, tokenSecret].join('\n')
     if (store === undefined) this.write('passwords', text)
     else {
       if (text !== store.read()) store.write(text)
       fs.rmSync(path.join(this.#folder, 'passwords'), { force: true })
     }
-    return { admin, internal, tokens }
+    return { admin, internal, tokenSecret }
   }
 
   /**
    * Returns the stored certificate, or creates it. `NAME.pem` contains the key and the certificate. The key of the CA is
    * in its own file, because clients receive `ca.pem`.
    */
-  certificate(
+  loadOrCreateCertificate(
     name: string,
     create: (nowMs: number) => Certificate,
     hosts: readonly string[] = [],
   ): Certificate {
     const nowMs = Date.now()
-    const stored = this.#read(`${name}.pem`)
+    const storedPem = this.#read(`${name}.pem`)
     const key = this.#read(`${name}.key`)
-    if (stored !== null && key !== null && isUsable(new X509Certificate(stored), hosts)) {
-      return { key, certificate: new X509Certificate(stored).toString() }
+    if (storedPem !== null && key !== null && isUsable(new X509Certificate(storedPem), hosts)) {
+      return { key, certificate: new X509Certificate(storedPem).toString() }
     }
     const newCertificate = create(nowMs)
     this.write(`${name}.key`, newCertificate.key)

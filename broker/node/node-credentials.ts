@@ -32,17 +32,17 @@ export function withCredentials(runtime: Runtime, destination: Destination, opti
 }
 
 /**
- * Creates SCRAM credentials for the configured users. The salt of a user is the same at each start of a cluster, so that the
- * controller can distinguish these credentials from those that a client has set.
+ * Creates SCRAM credentials for the configured users. The salt is deterministic, so that the controller can distinguish
+ * these credentials from those that a client has set.
  */
 export async function initialCredentialsOf({
   security,
   clusterId,
 }: NodeOptions): Promise<readonly UserScramCredentialRecord[]> {
-  const names = Object.keys(SCRAM_MECHANISMS) as ScramName[] // the keys of this object are the names
+  const mechanisms = Object.keys(SCRAM_MECHANISMS) as ScramName[] // the keys of this object are the names
   const records: UserScramCredentialRecord[] = []
   for (const [name, password] of Object.entries(security?.users ?? {})) {
-    for (const mechanism of names) {
+    for (const mechanism of mechanisms) {
       const credential = await createScramCredential(mechanism, password, Buffer.from(clusterId + name))
       records.push({ name, mechanism: SCRAM_MECHANISMS[mechanism].id, ...credential })
     }

@@ -53,20 +53,20 @@ it.each([
   expect(await client.producer().send({ topic: 'orders', key: null, value: null })).toMatchObject({
     offset: 0,
   })
-  const { nodes } = await client.send(describeQuorum, QUORUM, { broker: 'any' })
+  const { nodes } = await client.send(describeQuorum, QUORUM_REQUEST, { broker: 'any' })
   expect(nodes[0]?.listeners).toMatchObject([{ name: 'QUORUM' }])
 
   const { username = '', password = '', authority = '', key, certificate } = cluster.client ?? {}
-  const admin: ClientAccess = {
+  const adminAccess: ClientAccess = {
     sasl: controllers === 'SSL' ? null : { mechanism: 'PLAIN', username, password },
     tls: controllers === 'SASL_PLAINTEXT' ? null : { trusted: authority, pem: `${key}${certificate}` },
   }
   const { security, configs } = supervisor.options
-  const node = nodeAccessTo('controller', { security, configs: new Map(Object.entries(configs)) })
+  const nodeAccess = nodeAccessTo('controller', { security, configs: new Map(Object.entries(configs)) })
   const port = nodes[0]?.listeners[0]?.port ?? 0
-  expect(await askController(port, node)).toMatchObject({ errorCode: 0 })
+  expect(await describeQuorumAt(port, nodeAccess)).toMatchObject({ errorCode: 0 })
   // The message varies, because a TLS server can close or reset the connection.
-  await expect(askController(port, admin)).rejects.toBeInstanceOf(Error)
+  await expect(describeQuorumAt(port, adminAccess)).rejects.toBeInstanceOf(Error)
 })
 
 it('names the trust store that it cannot read', async () => {
@@ -76,12 +76,12 @@ it('names the trust store that it cannot read', async () => {
   ).rejects.toThrow('truststore.p12 needs another password')
 })
 
-const QUORUM = { topics: [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }] }
+const QUORUM_REQUEST = { topics: [{ topicName: '__cluster_metadata', partitions: [{ partitionIndex: 0 }] }] }
 
-async function askController(port: number, access: ClientAccess | null) {
+async function describeQuorumAt(port: number, access: ClientAccess | null) {
   const options = { host: '127.0.0.1', port, clientId: 'test', connectTimeoutMs: PATIENCE_MS }
   const connection = await ClientConnection.open(runtimeWith(access), options)
   return connection
-    .send(describeQuorum, QUORUM, { version: 2, timeoutMs: PATIENCE_MS })
+    .send(describeQuorum, QUORUM_REQUEST, { version: 2, timeoutMs: PATIENCE_MS })
     .finally(() => connection.close())
 }

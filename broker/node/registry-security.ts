@@ -14,7 +14,7 @@ import type { RegistrySecurity } from '../registry/registry-guard.ts'
 import { parsePrincipalMapping } from '../security/principal-mapping.ts'
 import { oauthBearerMechanism } from '../security/sasl/oauthbearer.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
-import { readTlsIdentity, tokenKeysFrom, versionOfFiles } from './security-files.ts'
+import { readTlsIdentity, tlsFilesFingerprint, tokenKeysFrom } from './security-files.ts'
 import { peerNameOf, secureContextOptions } from './tls-sockets.ts'
 
 const LOGIN_TIMEOUT_MS = 5 * SECOND_MS
@@ -95,11 +95,11 @@ async function canLogIn(servers: string, access: ClientAccess): Promise<boolean>
 }
 
 function latestCertificates(settings: BrokerSecuritySettings): () => tls.SecureContextOptions {
-  let version = versionOfFiles(settings)
+  let version = tlsFilesFingerprint(settings)
   let certificates = secureContextOptions(readTlsIdentity(settings))
   return () => {
     try {
-      const latest = versionOfFiles(settings)
+      const latest = tlsFilesFingerprint(settings)
       if (latest !== version) certificates = secureContextOptions(readTlsIdentity(settings))
       version = latest
     } catch {

@@ -31,7 +31,7 @@ const MIN_REQUEST_BYTES = 8
 const PRODUCE_KEY = 0
 
 /** Requests that a client can send before it is authenticated. */
-const KEYS_BEFORE_AUTHENTICATION: ReadonlySet<number> = new Set([
+const API_KEYS_BEFORE_AUTHENTICATION: ReadonlySet<number> = new Set([
   apiVersions.key,
   saslHandshake.key,
   saslAuthenticate.key,
@@ -107,12 +107,12 @@ export class RequestLoop<Services> implements FrameProcessor {
       throw new KafkaError('INVALID_REQUEST', `API key ${header.apiKey} is not supported`)
     }
     const session = this.#sessionOf(connection)
-    if (session.authentication !== null && !KEYS_BEFORE_AUTHENTICATION.has(header.apiKey))
+    if (session.authentication !== null && !API_KEYS_BEFORE_AUTHENTICATION.has(header.apiKey))
       this.#requireAuthenticated(session.authentication)
     const { min, max } = handler.versions
     if (header.apiVersion < min || header.apiVersion > max)
       return this.#respondToUnknownVersion(handler, header)
-    const call = this.#callOf(header, session, frame.length)
+    const call = this.#createCall(header, session, frame.length)
     const { metrics } = this.#options
     if (metrics !== undefined)
       call.timing = new RequestTiming(metrics, handler.api, {
@@ -134,7 +134,7 @@ export class RequestLoop<Services> implements FrameProcessor {
     }
   }
 
-  #callOf(header: RequestHeader, session: Session, sizeBytes: number): RequestInProgress<Services> {
+  #createCall(header: RequestHeader, session: Session, sizeBytes: number): RequestInProgress<Services> {
     const call: RequestInProgress<Services> = {
       header,
       sizeBytes,
@@ -178,9 +178,9 @@ export class RequestLoop<Services> implements FrameProcessor {
           ? null
           : (measurement?.time(() => this.#encode(handler.api, call.header, response)) ??
             this.#encode(handler.api, call.header, response))
-      const throttled = measurement === null ? null : this.#throttle(measurement, chunks, call)
-      if (throttled === null || response === null) return { chunks, onSent: call.onSent }
-      const throttledResponse = { ...(response as object), ...throttled } // every response is an object
+      const throttleFields = measurement === null ? null : this.#throttle(measurement, chunks, call)
+      if (throttleFields === null || response === null) return { chunks, onSent: call.onSent }
+      const throttledResponse = { ...(response as object), ...throttleFields } // every response is an object
       return { chunks: this.#encode(handler.api, call.header, throttledResponse), onSent: call.onSent }
     }
     const respond = (response: unknown): Response => {
@@ -189,7 +189,7 @@ export class RequestLoop<Services> implements FrameProcessor {
       const encoded = encode(response)
       return call.timing?.complete(response, encoded, call.context.temporaryBytes) ?? encoded
     }
-    const recover = (error: unknown): Response => {
+    const handleError = (error: unknown): Response => {
       call.timing?.stopWaiting()
       if (!(error instanceof KafkaError)) {
         this.#options.onFatal(error)
@@ -212,9 +212,9 @@ export class RequestLoop<Services> implements FrameProcessor {
           : measurement.time(() => handler.handle(request, call.context))
       if (!(response instanceof Promise)) return respond(response)
       call.timing?.startWaiting()
-      return response.then(respond).catch(recover)
+      return response.then(respond).catch(handleError)
     } catch (error) {
-      return recover(error)
+      return handleError(error)
     }
   }
 

@@ -14,7 +14,7 @@ import { encodeBatch } from '../wire/record-batch-records.ts'
 const value = Buffer.alloc(12_000, 'x')
 const records = encodeBatch({ records: [{ key: null, value, timestampMs: Date.now(), headers: [] }] })
 
-/** Sets quotas of client ids. With these byte rates, 12 kB exceed the quota of the first ten seconds by about 0.2 s. */
+/** Quotas by client id. At 1,180 bytes/s over a 10 s window, 12 kB cause a throttle time of about 0.2 s. */
 const QUOTAS = {
   'slow-producer': { producer_byte_rate: 1_180 },
   'slow-consumer': { consumer_byte_rate: 1_180 },
@@ -91,7 +91,7 @@ describe('client quotas', () => {
     expect(throttleTimeMs).toBeGreaterThan(0)
   })
 
-  it('rejects further topics of a client that has created too many partitions', async () => {
+  it('rejects CreateTopics from a client that has created too many partitions', async () => {
     const create = async (name: string, clientId: string) => {
       const topics = [{ name, numPartitions: 3, replicationFactor: 1, assignments: [], configs: [] }]
       const response = await cluster.call(

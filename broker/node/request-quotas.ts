@@ -1,4 +1,4 @@
-/** Measures the requests of a listener, and returns how long clients above their quotas are throttled. */
+/** Measures the requests of a listener, and calculates the throttle time for clients that exceed a quota. */
 import type { Clock } from '../base/clock.ts'
 import type { Session } from '../handlers/session.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
@@ -35,19 +35,19 @@ export interface Measurement {
 }
 
 /** The first API versions that support THROTTLING_QUOTA_EXCEEDED (KIP-599). */
-const STRICT_VERSIONS: ReadonlyMap<number, number> = new Map([
+const STRICT_QUOTA_VERSIONS: ReadonlyMap<number, number> = new Map([
   [createTopics.key, 6],
   [deleteTopics.key, 5],
   [createPartitions.key, 3],
 ])
 
-/** Requests that brokers send to each other. */
-const BROKER_KEYS: ReadonlySet<number> = new Set([writeTxnMarkers.key, 83, 84, 85, 86, 87])
+/** APIs that only brokers call. The keys 83 to 87 are the share group state APIs. */
+const INTER_BROKER_API_KEYS: ReadonlySet<number> = new Set([writeTxnMarkers.key, 83, 84, 85, 86, 87])
 
-const FIRST_VERSION_FROM_BROKERS = 4
+const FIRST_INTER_BROKER_ADD_PARTITIONS_VERSION = 4
 
 /** 1 % of a second in milliseconds, the unit of request_percentage. */
-const PERCENT_MS = 10
+const MS_PER_PERCENT = 10
 
 /** Applies a broker's quotas to its requests. */
 export class RequestQuotas {
@@ -66,13 +66,13 @@ export class RequestQuotas {
     return this.#quotas.isActive
   }
 
-  /** Starts to measure a request. Null for requests of other brokers. */
+  /** Starts to measure a request. Returns null for inter-broker requests, which are exempt from quotas. */
   begin(measured: MeasuredRequest): Measurement | null {
     const { key, version, session, clientId } = measured
     if (isFromBroker(measured) && session.authorize('CLUSTER_ACTION', 'CLUSTER', CLUSTER_NAME)) return null
     const client = { user: session.principal.name, clientId }
     const record = (name: ClientQuotaName, value: number) => this.#quotas.record(name, client, value)
-    const strictVersion = STRICT_VERSIONS.get(key)
+    const strictVersion = STRICT_QUOTA_VERSIONS.get(key)
     let partitionCount = 0
     let busyMs = 0
     return {
@@ -92,7 +92,7 @@ export class RequestQuotas {
       },
       end: (responseBytes) =>
         Math.max(
-          record('request_percentage', busyMs / PERCENT_MS),
+          record('request_percentage', busyMs / MS_PER_PERCENT),
           key === produce.key ? record('producer_byte_rate', measured.sizeBytes) : 0,
           key === fetch.key || key === shareFetch.key ? record('consumer_byte_rate', responseBytes) : 0,
           strictVersion === undefined ? 0 : record('controller_mutation_rate', partitionCount),
@@ -101,10 +101,10 @@ export class RequestQuotas {
   }
 }
 
-/** Without security, brokers use the same listener as clients. */
+/** Detects inter-broker requests by their content, because brokers can use the same listener as clients. */
 function isFromBroker({ key, version, request }: MeasuredRequest): boolean {
-  if (BROKER_KEYS.has(key)) return true
-  if (key === addPartitionsToTxn.key) return version >= FIRST_VERSION_FROM_BROKERS
+  if (INTER_BROKER_API_KEYS.has(key)) return true
+  if (key === addPartitionsToTxn.key) return version >= FIRST_INTER_BROKER_ADD_PARTITIONS_VERSION
   const { replicaId, replicaState } = request as {
     readonly replicaId?: number
     readonly replicaState?: { readonly replicaId: number }
@@ -118,18 +118,18 @@ function partitionCountOf({ key, request }: MeasuredRequest, { topics }: Cluster
   const currentCount = (name: string | null, topicId?: string) =>
     ((name === null ? undefined : topics.get(name)) ?? topics.getById(topicId ?? ''))?.partitions.length ?? 0
   if (key === createTopics.key) {
-    const { topics: created } = request as CreateTopicsRequest
+    const { topics: newTopics } = request as CreateTopicsRequest
     return sum(
-      created.map(({ numPartitions, assignments }) => Math.max(1, numPartitions, assignments.length)),
+      newTopics.map(({ numPartitions, assignments }) => Math.max(1, numPartitions, assignments.length)),
     )
   }
   if (key === createPartitions.key) {
-    const { topics: grown } = request as CreatePartitionsRequest
-    return sum(grown.map(({ name, count }) => count - currentCount(name)))
+    const { topics: expandedTopics } = request as CreatePartitionsRequest
+    return sum(expandedTopics.map(({ name, count }) => count - currentCount(name)))
   }
-  const { topics: deleted, topicNames } = request as DeleteTopicsRequest
+  const { topics: deletedTopics, topicNames } = request as DeleteTopicsRequest
   return sum([
-    ...deleted.map(({ name, topicId }) => currentCount(name, topicId)),
+    ...deletedTopics.map(({ name, topicId }) => currentCount(name, topicId)),
     ...topicNames.map((name) => currentCount(name)),
   ])
 }

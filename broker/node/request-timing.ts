@@ -16,7 +16,7 @@ export class RequestTiming {
   /** Null if the request is not timed. */
   readonly #times: Times | null = null
   /** Kafka also counts a fetch as `FetchConsumer` or `FetchFollower`. */
-  #fetchKind: ApiMetrics | null = null
+  #fetchTypeMetrics: ApiMetrics | null = null
   #isWaiting = false
 
   constructor(
@@ -28,10 +28,10 @@ export class RequestTiming {
     this.#api = metrics.ofApi(api)
     this.#key = api.key
     this.#version = frame.version
-    const weight = this.#api.nextWeight()
-    if (weight === 0) return
+    const samplingWeight = this.#api.nextWeight()
+    if (samplingWeight === 0) return
     this.#times = {
-      weight,
+      weight: samplingWeight,
       sizeBytes: frame.sizeBytes,
       temporaryBytes: 0,
       receivedMs: frame.receivedMs,
@@ -45,7 +45,7 @@ export class RequestTiming {
   onDecoded(request: unknown): void {
     if (this.#key !== fetch.key) return
     const follower = followerOf(request as FetchRequest) // the key determines the type
-    this.#fetchKind = this.#metrics.of(follower === null ? 'FetchConsumer' : 'FetchFollower')
+    this.#fetchTypeMetrics = this.#metrics.of(follower === null ? 'FetchConsumer' : 'FetchFollower')
   }
 
   /** Called when the handler has returned, but its response is still pending. */
@@ -64,7 +64,7 @@ export class RequestTiming {
   complete(body: unknown, response: Response, temporaryBytes = 0): Response {
     this.stopWaiting()
     this.#api.countRequest(this.#version)
-    this.#fetchKind?.countRequest(this.#version)
+    this.#fetchTypeMetrics?.countRequest(this.#version)
     if (body !== null) this.#countErrors(body)
     return this.#times === null ? response : this.#timeSending(this.#times, response, temporaryBytes)
   }
@@ -83,7 +83,7 @@ export class RequestTiming {
       onSent: () => {
         const nowMs = clock.monotonicMs()
         this.#api.record(times, nowMs)
-        this.#fetchKind?.record(times, nowMs)
+        this.#fetchTypeMetrics?.record(times, nowMs)
         response.onSent?.()
       },
     }

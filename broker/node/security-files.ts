@@ -1,4 +1,4 @@
-/** Reads key stores, trust stores and the keys that verify OAuth tokens from files. */
+/** Reads security files: key stores, trust stores and OAuth verification keys. */
 import fs from 'node:fs'
 import { fileURLToPath } from 'node:url'
 import type { TlsIdentity } from '../base/network.ts'
@@ -18,16 +18,16 @@ export function readTlsIdentity({ tls }: Pick<BrokerSecuritySettings, 'tls'>): T
   return tls.trustStore === null ? identity : { ...identity, trusted: trustedCertificates({ tls }) }
 }
 
-/** Returns a fingerprint that changes when one of the files changes. */
-export function versionOfFiles({ tls }: Pick<BrokerSecuritySettings, 'tls'>): string {
+/** Returns a fingerprint that changes when the key store or the trust store changes. */
+export function tlsFilesFingerprint({ tls }: Pick<BrokerSecuritySettings, 'tls'>): string {
   return [tls.keyStore, tls.trustStore]
     .map((file) => (file === null ? null : fs.statSync(file, { throwIfNoEntry: false })?.mtimeMs))
     .join()
 }
 
 /**
- * Returns the keys for OAuth tokens. A `file:` URL is read once. Null without a URL: the broker then accepts unsecured
- * tokens. @throws KafkaError INVALID_CONFIG.
+ * Returns the keys for OAuth tokens. A `file:` URL is read once. Returns null if no URL is set: the broker then accepts
+ * unsecured tokens. @throws KafkaError INVALID_CONFIG.
  */
 export function tokenKeysFrom(url: string | null): TokenKeys {
   if (url === null) return null

@@ -6,7 +6,7 @@ import { type NodeListener, type NodeSecurity, usesTls } from '../cluster/node-s
 import type { BrokerSecuritySettings } from '../config/security-settings.ts'
 import type { Listener } from '../net/listener.ts'
 import { readListenerTls } from './listener-security.ts'
-import { versionOfFiles } from './security-files.ts'
+import { tlsFilesFingerprint } from './security-files.ts'
 
 const CHECK_INTERVAL_MS = 5 * SECOND_MS
 
@@ -23,9 +23,9 @@ export function watchCertificates(
 ): CancelTimer {
   if (!usesTls(definition.protocol)) return () => {}
   const { clock, logger, settings } = context
-  let version = versionOfFiles(settings)
+  let version = tlsFilesFingerprint(settings)
   return clock.every(CHECK_INTERVAL_MS, () => {
-    const latest = versionOfFiles(settings)
+    const latest = tlsFilesFingerprint(settings)
     if (latest === version) return
     version = latest
     try {

@@ -34,7 +34,7 @@ interface Meter {
   throttleMs: number
 }
 
-/** A quota that applies to a client, and the key of the clients that share it. */
+/** A resolved quota. Clients with the same key share it. */
 interface Limit {
   readonly perSecond: number
   readonly key: string
@@ -49,19 +49,19 @@ const MAX_METERS = 10_000
 /** The limits and the measured rates. */
 export class ClientQuotas {
   readonly #clock: Pick<Clock, 'monotonicMs'>
-  readonly #size: () => WindowSize
+  readonly #windowSize: () => WindowSize
   readonly #limits = new Map<string, ReadonlyMap<string, number>>()
   readonly #meters = new Map<string, Meter>()
   readonly #internalUser: string | undefined
 
   /**
-   * @param size quota.window.num and quota.window.size.seconds
-   * @param internalUser the user of the nodes in a secured cluster, who has no quotas
+   * @param windowSize quota.window.num and quota.window.size.seconds
+   * @param internalUser the inter-broker principal, which is exempt from quotas
    */
-  constructor(clock: Pick<Clock, 'monotonicMs'>, size: () => WindowSize, internalUser?: string) {
+  constructor(clock: Pick<Clock, 'monotonicMs'>, windowSize: () => WindowSize, internalUser?: string) {
     this.#internalUser = internalUser
     this.#clock = clock
-    this.#size = size
+    this.#windowSize = windowSize
   }
 
   /** False if there are no quotas. The broker then measures nothing. */
@@ -92,7 +92,7 @@ export class ClientQuotas {
   maxFetchBytes(client: QuotaClient): number {
     const limit = this.#limitOf('consumer_byte_rate', client)
     if (limit === null) return Number.POSITIVE_INFINITY
-    const { sampleCount, sampleMs } = this.#size()
+    const { sampleCount, sampleMs } = this.#windowSize()
     return (limit.perSecond * (sampleCount - 1) * sampleMs) / SECOND_MS
   }
 
@@ -112,15 +112,15 @@ export class ClientQuotas {
    * Kafka delays accepting the connection. Loupe delays its first request, because Node accepts connections itself.
    */
   connectionDelayMs(perSecond: number): number {
-    const { sampleCount, sampleMs } = this.#size()
+    const { sampleCount, sampleMs } = this.#windowSize()
     return Math.min(sampleCount * sampleMs, this.#measure('connections', perSecond, 1))
   }
 
   #measure(key: string, perSecond: number, value: number): number {
-    const size = this.#size()
+    const windowSize = this.#windowSize()
     const meter = this.#meterOf(key)
-    meter.window.record(value, size)
-    const { sum, windowMs } = meter.window.total(size)
+    meter.window.record(value, windowSize)
+    const { sum, windowMs } = meter.window.total(windowSize)
     const allowed = (perSecond * windowMs) / SECOND_MS
     // If the client pauses for this long, its average rate drops to the limit.
     meter.throttleMs = sum <= allowed ? 0 : Math.round(((sum - allowed) / perSecond) * SECOND_MS)
@@ -136,7 +136,7 @@ export class ClientQuotas {
       .filter(([key]) => key.startsWith(`${name} `))
       .map(([key, { window, throttleMs }]) => {
         const [user = '', clientId = ''] = key.slice(name.length + 1).split('\0')
-        const { sum, windowMs } = window.total(this.#size())
+        const { sum, windowMs } = window.total(this.#windowSize())
         return {
           user,
           clientId,

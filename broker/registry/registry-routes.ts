@@ -83,7 +83,7 @@ function subjectRoutes(registry: Registry): readonly HttpRoute[] {
         const input = await readSchema(request)
         const options = { normalize: isSet(request, 'normalize'), withDeleted: isSet(request, 'deleted') }
         return reply(
-          describeAs(registry, request, registry.lookUp(subjectOf(registry, request), input, options)),
+          toSchemaResponse(registry, request, registry.lookUp(subjectOf(registry, request), input, options)),
         )
       },
     },
@@ -137,13 +137,13 @@ function subjectRoutes(registry: Registry): readonly HttpRoute[] {
           await readSchema(request),
           options,
         )
-        return reply(describeAs(registry, request, stored))
+        return reply(toSchemaResponse(registry, request, stored))
       },
     },
     {
       method: 'GET',
       path: '/subjects/{subject}/versions/{version}',
-      handle: (request) => reply(describeAs(registry, request, versionOf(registry, request))),
+      handle: (request) => reply(toSchemaResponse(registry, request, versionOf(registry, request))),
     },
     {
       method: 'GET',
@@ -227,7 +227,7 @@ function schemaRoutes(registry: Registry): readonly HttpRoute[] {
           version: _version,
           id: _id,
           ...schema
-        } = describeAs(registry, request, first(request))
+        } = toSchemaResponse(registry, request, first(request))
         const maxId = registry.state.nextId(DEFAULT_CONTEXT) - 1
         return reply({ ...schema, ...(isSet(request, 'fetchMaxId') ? { maxId } : {}) })
       },
@@ -242,7 +242,7 @@ function schemaRoutes(registry: Registry): readonly HttpRoute[] {
           version: _version,
           id: _id,
           ...schema
-        } = describeAs(registry, request, stored as StoredSchema) // `byGuid` returns at least one version
+        } = toSchemaResponse(registry, request, stored as StoredSchema) // `byGuid` returns at least one version
         return reply(schema)
       },
     },
@@ -325,7 +325,7 @@ function compatibilityRoutes(registry: Registry): readonly HttpRoute[] {
 }
 
 /** A schema in a response, with the text in the format that the client requests. */
-function describeAs(registry: Registry, request: HttpRequest, stored: StoredSchema) {
+function toSchemaResponse(registry: Registry, request: HttpRequest, stored: StoredSchema) {
   const tags = request.query.getAll('findTags')
   const isQualified = request.query.get('referenceFormat') === 'qualified'
   const references = isQualified ? qualifyReferences(stored.references, stored.subject) : stored.references

@@ -16,23 +16,23 @@ export function guidOf(stored: StoredSchema): string {
     hash.update(name).update(subject).update(versionBytes)
   }
   for (const extra of [stored.metadata, stored.ruleSet])
-    if (extra !== null) for (const text of textsIn(extra)) hash.update(text)
+    if (extra !== null) for (const text of sectionStrings(extra)) hash.update(text)
   const guid = hash.digest('hex').replace(/^(.{8})(.{4})(.{4})(.{4})/, '$1-$2-$3-$4-')
   guids.set(stored, guid)
   return guid
 }
 
-/** Returns the names of tags and properties with their values, without the names of the sections. */
-function* textsIn(sections: Readonly<Record<string, unknown>>): Iterable<string> {
-  for (const section of Object.values(sections)) yield* textsOf(section)
+/** Yields all nested keys and values. Skips the top-level keys. */
+function* sectionStrings(sections: Readonly<Record<string, unknown>>): Iterable<string> {
+  for (const section of Object.values(sections)) yield* flattenToStrings(section)
 }
 
-function* textsOf(value: unknown): Iterable<string> {
-  if (Array.isArray(value)) for (const item of value) yield* textsOf(item)
+function* flattenToStrings(value: unknown): Iterable<string> {
+  if (Array.isArray(value)) for (const item of value) yield* flattenToStrings(item)
   else if (typeof value === 'object' && value !== null)
     for (const [name, inner] of Object.entries(value)) {
       yield name
-      yield* textsOf(inner)
+      yield* flattenToStrings(inner)
     }
   else if (value !== null) yield typeof value === 'string' ? value : JSON.stringify(value)
 }

@@ -21,7 +21,7 @@ export class ReplicationQuota {
     this.#window = new RateWindow(clock)
   }
 
-  /** Adds bytes of throttled replicas. */
+  /** Records the bytes transferred for throttled replicas. */
   record(bytes: number): void {
     if (bytes > 0) this.#window.record(bytes, this.#limits())
   }

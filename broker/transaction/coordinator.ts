@@ -39,11 +39,8 @@ export const TRANSACTIONS_TOPIC = '__transaction_state'
 /** Maximum length of a transactional id, in characters. The record key stores at most 32,767 bytes. */
 const MAX_TRANSACTIONAL_ID_LENGTH = 8_000
 
-/**
- * Maximum number of earlier changes of the transaction that a request waits for. If there are more, the
- * client must retry.
- */
-const MAX_EARLIER_CHANGES = 100
+/** A request waits for at most this many pending state transitions. If there are more, the client must retry. */
+const MAX_TRANSITION_WAITS = 100
 
 /** Maximum time to wait until the in-sync replicas have stored a change. */
 const COMMIT_TIMEOUT_MS = 5_000
@@ -134,9 +131,9 @@ export class TransactionCoordinator implements LeadershipListener {
     readonly transactionalId: string
     readonly timeoutMs: number
     /** The current producer id and epoch of the client, or -1 for both. */
-    readonly known: ProducerIdentity
+    readonly expectedProducer: ProducerIdentity
   }): Promise<ProducerIdentity> {
-    const { transactionalId, timeoutMs, known } = request
+    const { transactionalId, timeoutMs, expectedProducer } = request
     const shard = this.#shardOf(transactionalId)
     if (timeoutMs <= 0 || timeoutMs > this.#options.settings().maxTimeoutMs) {
       throw new KafkaError('INVALID_TRANSACTION_TIMEOUT')
@@ -145,12 +142,12 @@ export class TransactionCoordinator implements LeadershipListener {
     if (current === undefined) return this.#create(shard, transactionalId, timeoutMs)
     if (shard.isChanging(transactionalId) || isEnding(current))
       throw new KafkaError('CONCURRENT_TRANSACTIONS')
-    requireKnownId(current, known)
+    requireKnownId(current, expectedProducer)
     if (current.state === 'Ongoing') {
       this.#fence(shard, current)
       throw new KafkaError('CONCURRENT_TRANSACTIONS')
     }
-    const next = decideNextIdentity(current, known)
+    const next = decideNextIdentity(current, expectedProducer)
     const hasNewId = next.producerId === null
     const producerId = next.producerId ?? (await this.#options.nextProducerId())
     const { producerEpoch } = next
@@ -273,8 +270,8 @@ export class TransactionCoordinator implements LeadershipListener {
     shard.log.requireActive()
     const transaction = shard.find(transactionalId)
     if (transaction === undefined) throw new KafkaError('INVALID_PRODUCER_ID_MAPPING')
-    // This check must be the first. The client may already use the next producer id, which becomes valid
-    // after the markers.
+    // Check this first: the client may already be using the next producer id, which is valid only after the markers are
+    // written.
     if (isEnding(transaction)) throw new KafkaError('CONCURRENT_TRANSACTIONS')
     requireProducer(transaction, producer)
     return transaction
@@ -329,13 +326,13 @@ export class TransactionCoordinator implements LeadershipListener {
       after: preparedTransaction,
     })
     if (shard.find(transaction.transactionalId) === preparedTransaction)
-      this.#finish(shard, preparedTransaction)
+      this.#writeMarkersAndComplete(shard, preparedTransaction)
     await whenStored
     return preparedTransaction
   }
 
   /** Writes the markers of a prepared transaction and completes it. Stops when the leadership ends. */
-  #finish(shard: TransactionShard, preparedTransaction: Transaction): void {
+  #writeMarkersAndComplete(shard: TransactionShard, preparedTransaction: Transaction): void {
     const { transactionalId } = preparedTransaction
     const complete = async () => {
       // The client's request may time out before the decision is committed. Continue anyway.
@@ -389,14 +386,14 @@ export class TransactionCoordinator implements LeadershipListener {
   #resume(shard: TransactionShard): void {
     for (const transaction of Array.from(shard.all())) {
       if (!isEnding(transaction)) continue
-      this.#finish(shard, transaction)
+      this.#writeMarkersAndComplete(shard, transaction)
     }
   }
 
   /** Aborts transactions that have timed out. */
   #abortTimedOut(): void {
     const nowMs = this.#nowMs
-    for (const { shard, transaction } of this.#unchangedTransactions()) {
+    for (const { shard, transaction } of this.#transactionsWithoutPendingChange()) {
       const { state, startedMs, timeoutMs, transactionalId } = transaction
       if (state !== 'Ongoing' || nowMs - startedMs < timeoutMs) continue
       this.#options.logger.info('transaction timed out', { transactionalId })
@@ -408,7 +405,7 @@ export class TransactionCoordinator implements LeadershipListener {
   #removeExpired(): void {
     const nowMs = this.#nowMs
     const { expirationMs } = this.#options.settings()
-    for (const { shard, transaction } of this.#unchangedTransactions()) {
+    for (const { shard, transaction } of this.#transactionsWithoutPendingChange()) {
       const { state, changedMs, transactionalId } = transaction
       if (state === 'Ongoing' || nowMs - changedMs < expirationMs) continue
       shard
@@ -418,7 +415,10 @@ export class TransactionCoordinator implements LeadershipListener {
   }
 
   /** Transactions of this coordinator without a change in progress. */
-  #unchangedTransactions(): { readonly shard: TransactionShard; readonly transaction: Transaction }[] {
+  #transactionsWithoutPendingChange(): {
+    readonly shard: TransactionShard
+    readonly transaction: Transaction
+  }[] {
     return this.#shards
       .loadedShards()
       .flatMap((shard) => Array.from(shard.all(), (transaction) => ({ shard, transaction })))
@@ -430,13 +430,13 @@ export class TransactionCoordinator implements LeadershipListener {
 
 /**
  * Waits until the pending change of a transaction is committed. Rejects with KafkaError
- * CONCURRENT_TRANSACTIONS after `MAX_EARLIER_CHANGES` changes.
+ * CONCURRENT_TRANSACTIONS after `MAX_TRANSITION_WAITS` changes.
  */
 async function waitForChange(
   shard: TransactionShard,
   transactionalId: string,
   changeCount: number,
 ): Promise<void> {
-  if (changeCount >= MAX_EARLIER_CHANGES) throw new KafkaError('CONCURRENT_TRANSACTIONS')
+  if (changeCount >= MAX_TRANSITION_WAITS) throw new KafkaError('CONCURRENT_TRANSACTIONS')
   await shard.waitForChange(transactionalId)
 }

@@ -9,7 +9,7 @@ import type { Acl } from '#contract/acls'
 import type { ClusterChange } from '#contract/changes'
 import { type GuardMode, NO_CONNECTION_SECURITY } from '#contract/connections'
 import { ConnectionId } from '#contract/values'
-import { PlanStore } from '../store/plan-store.ts'
+import { StagedChangesStore } from '../store/staged-changes-store.ts'
 import { connectionsIn, PLAINTEXT } from '../testing/connections-fixture.ts'
 import { createAclsService } from './acls/acls-service.ts'
 import { createChangesService } from './changes/changes-service.ts'
@@ -23,7 +23,7 @@ const connections = connectionsIn(dataDirectory, (entry) => activity.push(entry)
 const context = () => ({ signal: new AbortController().signal })
 const acls = createAclsService(connections)
 const changes = createChangesService(connections, {
-  plans: new PlanStore(dataDirectory, silentLogger),
+  plans: new StagedChangesStore(dataDirectory, silentLogger),
   nameOf: (id) => connections.nameOf(id),
   clock: systemRuntime.clock,
 })
@@ -237,7 +237,7 @@ it('sets the password of a user, replaces it and deletes the user', async () => 
 
   const change = { type: 'setPassword', user, mechanism } as const
   await changes.stage({ connectionId: admin, changes: [{ ...change, password: 'first-secret' }] }, context())
-  expect(new PlanStore(dataDirectory, silentLogger).get(admin)).toEqual([change])
+  expect(new StagedChangesStore(dataDirectory, silentLogger).get(admin)).toEqual([change])
   expect(await apply(change)).toMatchObject([{ state: 'done', undo: { type: 'deleteUser', user } }])
   await expect.poll(() => logIn('first-secret')).toBe('accepted')
   expect(await users.list({ connectionId: admin }, context())).toContainEqual({

@@ -84,7 +84,7 @@ async function lastValues(query: MetricQuery, count: number) {
 }
 
 describe('the collector', () => {
-  it('reads every metric and the same rates with Jolokia and Prometheus', async () => {
+  it('gets the same metrics and rates from Jolokia and Prometheus', async () => {
     const url = cluster.supervisor.brokers[0]?.metricsUrl
     await add('j', 'jolokia', `${url}/jolokia`)
     await add('p', 'prometheus', `${url}/metrics`)
@@ -125,7 +125,7 @@ describe('the collector', () => {
     }
   })
 
-  it('marks a config change, and shows no gap between two log size samples', async () => {
+  it('records an event for a config change, and leaves no gap between log size samples', async () => {
     const { admin } = connections.client(connectionId)
     await admin.alterConfigs({ type: 'topic', name: 'orders' }, [
       { name: 'retention.ms', operation: 'set', value: '777000' },
@@ -230,7 +230,7 @@ describe('the store', () => {
     }
   })
 
-  it('summarizes samples above its limit, keeps their peaks, and deletes them after 90 days', async () => {
+  it('downsamples above the row limit, keeps peaks, and deletes data after 90 days', async () => {
     const id = ConnectionId.parse('other')
     const fromMs = clock.nowMs()
     for (let index = 0; index < 20; index += 1) {

@@ -1,6 +1,6 @@
 /**
- * Tests records whose timestamps are not in milliseconds, with a real cluster. The UI must show the exact value of the
- * producer.
+ * Tests records whose timestamps are not in milliseconds, with a real cluster. The UI must show the exact timestamp
+ * that the producer sent.
  */
 import fs from 'node:fs'
 import os from 'node:os'
@@ -120,7 +120,7 @@ async function scan(
   return rows
 }
 
-async function expectFound(): Promise<void> {
+async function expectOffsetsForTimestamps(): Promise<void> {
   const wanted = TIMES.slice(1)
   const found = await client.admin.listOffsets(
     wanted.map((timestampMs) => ({ topic: TOPIC, partition: 0, timestampMs })),
@@ -144,14 +144,14 @@ async function expectRead(): Promise<void> {
 }
 
 describe('record timestamps in other units than milliseconds', () => {
-  it('do not change the values of the configs that allow them', async () => {
+  it('need 64-bit config values, which DescribeConfigs returns without rounding', async () => {
     const [described] = await client.admin.describeConfigs([{ type: 'topic', name: TOPIC }])
     const values = new Map(described?.configs.map(({ name, value }) => [name, value]))
     expect([...CONFIGS.keys()].map((name) => [name, values.get(name)])).toEqual([...CONFIGS])
   })
 
   it('are found by time and read exactly', async () => {
-    await expectFound()
+    await expectOffsetsForTimestamps()
     await expectRead()
     const newest = await client.admin.listOffsets([{ topic: TOPIC, partition: 0, timestampMs: -3 }])
     expect(newest.map(({ offset, timestampMs }) => [offset, timestampMs])).toEqual([[TIMES.length - 1, MAX]])
@@ -160,11 +160,11 @@ describe('record timestamps in other units than milliseconds', () => {
   it('do not change in compaction or after a restart', async () => {
     await expect.poll(async () => (await scan({ type: 'earliest' }))[0]?.offset, { timeout: 20_000 }).toBe(1)
     await cluster.supervisor.act(1, 'restart')
-    await expectFound()
+    await expectOffsetsForTimestamps()
     await expectRead()
   })
 
-  it('can be the start of a scan, and are exact in a single record', async () => {
+  it('keep full precision in a scan by timestamp and in messages.get', async () => {
     const nanoseconds = '1700000000000123456'
     const [first] = await scan({ type: 'timestamp', timestampMs: nanoseconds })
     expect(first?.timestampMs).toBe(nanoseconds)

@@ -11,7 +11,7 @@ export interface FakePartition {
   error?: KafkaError
   isSilent?: boolean
   /** Changes a batch before it is returned. */
-  spoil?: (batch: Buffer, baseOffset: number) => Buffer
+  corrupt?: (batch: Buffer, baseOffset: number) => Buffer
 }
 
 /** Number of records in each batch. */
@@ -52,7 +52,7 @@ export function clientOn(partitions: FakePartition[], fetchPartitions = { count:
       }
       fetchPartitions.count += asked.length
       return asked.map(({ topic, partition, fetchOffset }) => {
-        const { timestamps, error = null, spoil } = partitions[partition] ?? { timestamps: [] }
+        const { timestamps, error = null, corrupt } = partitions[partition] ?? { timestamps: [] }
         const base = Math.floor(fetchOffset / BATCH_RECORDS) * BATCH_RECORDS
         const part = timestamps.slice(base, base + BATCH_RECORDS)
         const records = part.map((timestampMs, index) => ({
@@ -71,7 +71,7 @@ export function clientOn(partitions: FakePartition[], fetchPartitions = { count:
           records:
             error !== null || records.length === 0
               ? Buffer.alloc(0)
-              : (spoil ?? unchanged)(encodeBatch({ records, baseOffset: base }), base),
+              : (corrupt ?? unchanged)(encodeBatch({ records, baseOffset: base }), base),
         }
       })
     },

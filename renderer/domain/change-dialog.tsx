@@ -44,7 +44,7 @@ export function ChangeDialog(props: ChangeDialogProps) {
       title={title}
       confirmLabel={confirmLabel}
       isDanger={isPermanent}
-      {...(problem === null && (isPermanent || guard === 'typed') ? { typedName: confirmation } : {})}
+      {...(problem === null && (isPermanent || guard === 'typed') ? { nameToType: confirmation } : {})}
       isBusy={apply.isPending}
       problem={
         readOnlyReason ?? (isSubmitted ? problem : null) ?? (apply.isError ? errorMessage(apply.error) : null)

@@ -13,7 +13,10 @@ export interface ChangeRequest {
   readonly description: ReactNode
   /** For example `Delete`. */
   readonly confirmLabel: string
-  /** The name of the object. The user types it if the protection mode is `typed` or the change is destructive. */
+  /**
+   * The name of the affected resource, such as a topic or group. The user types it if the protection mode is `typed` or
+   * the change is destructive.
+   */
   readonly objectName: string
   /** True if the change deletes data permanently. The user must then always type the name. */
   readonly isDestructive?: boolean
@@ -63,7 +66,7 @@ export function GuardProvider({ children }: { readonly children: ReactNode }) {
           title={pending.request.title}
           confirmLabel={pending.request.confirmLabel}
           isDanger={pending.request.isDestructive === true}
-          {...(pending.mustTypeName ? { typedName: pending.request.objectName } : {})}
+          {...(pending.mustTypeName ? { nameToType: pending.request.objectName } : {})}
           onCancel={() => answer(null)}
           onConfirm={() => answer({ confirmation: pending.request.objectName })}
         >
@@ -75,22 +78,22 @@ export function GuardProvider({ children }: { readonly children: ReactNode }) {
 }
 
 export function useGuardedAction(): GuardedAction {
-  const { guard, name, profile, isUnknown } = useConnection()
+  const { guard: protectionMode, name, profile, isUnknown } = useConnection()
   const askForConfirmation = useContext(ConfirmationContext)
   return useMemo(
     () => ({
       readOnlyReason: readOnlyReason({
         name,
         isUnknown,
-        isReadOnly: guard === 'readOnly' && profile !== undefined,
+        isReadOnly: protectionMode === 'readOnly' && profile !== undefined,
       }),
       confirm: async (request) => {
-        const mustTypeName = request.isDestructive === true || guard === 'typed'
-        if (guard === 'open' && !mustTypeName && request.alwaysNeedsConfirmation !== true) return {}
+        const mustTypeName = request.isDestructive === true || protectionMode === 'typed'
+        if (protectionMode === 'open' && !mustTypeName && request.alwaysNeedsConfirmation !== true) return {}
         return askForConfirmation(request, mustTypeName)
       },
     }),
-    [guard, name, profile, isUnknown, askForConfirmation],
+    [protectionMode, name, profile, isUnknown, askForConfirmation],
   )
 }
 

@@ -5,7 +5,7 @@ import { renderWidget } from '../testing/render-widget.tsx'
 import { ConditionCounts, ListFilter, QuickFilters } from './list-filter.tsx'
 
 const onChange = vi.fn()
-const onLeave = vi.fn()
+const onFocusRows = vi.fn()
 
 function TopicFilter({ initial = '' }: { readonly initial?: string }) {
   const [value, setValue] = useState(initial)
@@ -20,7 +20,7 @@ function TopicFilter({ initial = '' }: { readonly initial?: string }) {
         placeholder="Filter by name"
         value={value}
         onChange={change}
-        onLeave={onLeave}
+        onFocusRows={onFocusRows}
         problem={null}
       />
       <QuickFilters presets={[{ label: 'Behind', filter: 'lag:>0' }]} value={value} onChange={change} />
@@ -30,7 +30,7 @@ function TopicFilter({ initial = '' }: { readonly initial?: string }) {
 
 beforeEach(() => {
   onChange.mockClear()
-  onLeave.mockClear()
+  onFocusRows.mockClear()
 })
 
 describe('ListFilter', () => {
@@ -43,7 +43,7 @@ describe('ListFilter', () => {
     await expect.element(input).toHaveValue('or')
     await expect.element(screen.getByRole('button', { name: 'Remove "a b"' })).toBeVisible()
     await userEvent.keyboard('{Enter}')
-    expect(onLeave).toHaveBeenCalledOnce()
+    expect(onFocusRows).toHaveBeenCalledOnce()
     await expect.element(input).toHaveValue('')
     expect(onChange.mock.lastCall).toEqual(['rf:3 "a b" or'])
   })

@@ -14,14 +14,14 @@ export interface ListFilterProps {
   readonly value: string
   readonly onChange: (value: string) => void
   /** Called to move the focus to the list. */
-  readonly onLeave: () => void
+  readonly onFocusRows: () => void
   /** The problem with the filter, or null. */
   readonly problem: string | null
 }
 
 /** The filter of a list. Each condition is a chip. The text in the input applies while the user types. */
 export function ListFilter(props: ListFilterProps) {
-  const { label, placeholder, value, onChange, onLeave, problem } = props
+  const { label, placeholder, value, onChange, onFocusRows, problem } = props
   const input = useRef<HTMLInputElement>(null)
   const [typed, setTyped] = useState('')
   // The filter consists of the chips, followed by the text in the input. After a change from outside, it consists only
@@ -49,7 +49,7 @@ export function ListFilter(props: ListFilterProps) {
     } else if (event.key === 'ArrowDown' || event.key === 'Enter') {
       event.preventDefault()
       finish()
-      onLeave()
+      onFocusRows()
     }
   }
   return (

@@ -10,11 +10,13 @@ import { nowMs } from '../lib/now.ts'
 
 /** Refresh interval of visible lists. */
 const LIST_INTERVAL_MS = 5_000
-/** The lag of topics needs the offsets of all groups, so it is refreshed less often in large clusters. */
-const MANY_LAGS = 1_000
-const MANY_LAGS_INTERVAL_MS = 30_000
-/** Refresh interval of single visible objects. */
-export const OBJECT_INTERVAL_MS = 2_000
+/**
+ * With this many lag entries or more, topic lag is refreshed less often, because it needs the offsets of all groups.
+ */
+const SLOW_REFRESH_THRESHOLD = 1_000
+const SLOW_REFRESH_INTERVAL_MS = 30_000
+/** Refresh interval of detail views, such as one topic. */
+export const DETAIL_INTERVAL_MS = 2_000
 
 /** Interval of the samples in the history. */
 const SAMPLE_INTERVAL_MS = 10_000
@@ -27,13 +29,13 @@ export const brokerQueries = {
     queryOptions({
       queryKey: [...brokerQueries.all(id), 'summary'],
       queryFn: ({ signal }) => client.brokers.summary({ connectionId: id }, { signal }),
-      refetchInterval: OBJECT_INTERVAL_MS,
+      refetchInterval: DETAIL_INTERVAL_MS,
     }),
   quorum: (client: AppClient, id: ConnectionId) =>
     queryOptions({
       queryKey: [...brokerQueries.all(id), 'quorum'],
       queryFn: ({ signal }) => client.brokers.quorum({ connectionId: id }, { signal }),
-      refetchInterval: OBJECT_INTERVAL_MS,
+      refetchInterval: DETAIL_INTERVAL_MS,
     }),
   configs: (client: AppClient, id: ConnectionId, brokerId: number) =>
     queryOptions({
@@ -55,13 +57,13 @@ export const topicQueries = {
       queryKey: [...topicQueries.all(id), 'lags'],
       queryFn: ({ signal }) => client.topics.lags({ connectionId: id }, { signal }),
       refetchInterval: ({ state }) =>
-        (state.data?.lags.length ?? 0) < MANY_LAGS ? LIST_INTERVAL_MS : MANY_LAGS_INTERVAL_MS,
+        (state.data?.lags.length ?? 0) < SLOW_REFRESH_THRESHOLD ? LIST_INTERVAL_MS : SLOW_REFRESH_INTERVAL_MS,
     }),
   get: (client: AppClient, id: ConnectionId, name: string) =>
     queryOptions({
       queryKey: [...topicQueries.all(id), 'get', name],
       queryFn: ({ signal }) => client.topics.get({ connectionId: id, name }, { signal }),
-      refetchInterval: OBJECT_INTERVAL_MS,
+      refetchInterval: DETAIL_INTERVAL_MS,
     }),
   configs: (client: AppClient, id: ConnectionId, name: string) =>
     queryOptions({
@@ -72,7 +74,7 @@ export const topicQueries = {
     queryOptions({
       queryKey: [...topicQueries.all(id), 'consumers', name],
       queryFn: ({ signal }) => client.topics.consumers({ connectionId: id, name }, { signal }),
-      refetchInterval: OBJECT_INTERVAL_MS,
+      refetchInterval: DETAIL_INTERVAL_MS,
     }),
 }
 
@@ -89,7 +91,7 @@ export const groupQueries = {
       queryKey: [...groupQueries.all(id), 'summaries', groupIds],
       queryFn: ({ signal }) =>
         client.groups.summaries({ connectionId: id, groupIds: [...groupIds] }, { signal }),
-      refetchInterval: OBJECT_INTERVAL_MS,
+      refetchInterval: DETAIL_INTERVAL_MS,
       enabled: groupIds.length > 0,
     }),
 }

@@ -7,7 +7,7 @@ import { useClient } from '../bridge/client-context.tsx'
 import { useConnection, useConnectionId } from './connection-context.tsx'
 import { useLocalCluster } from './local-cluster-context.tsx'
 import { isServing, lostControllers, nodesByRole } from './node-name.ts'
-import { brokerQueries, OBJECT_INTERVAL_MS } from './queries.ts'
+import { brokerQueries, DETAIL_INTERVAL_MS } from './queries.ts'
 import { useLocalNodes } from './use-local-nodes.ts'
 
 /** Refresh interval while a broker is down and the controller has not fenced it yet. */
@@ -28,7 +28,7 @@ export function useClusterSummary() {
     refetchInterval: ({ state: { data } }) =>
       data !== undefined && markDownBrokers(data, nodes).unfencedDownBrokers.length > 0
         ? UNFENCED_INTERVAL_MS
-        : OBJECT_INTERVAL_MS,
+        : DETAIL_INTERVAL_MS,
   })
   const summaryWithDownBrokers = useMemo(
     () => (query.data === undefined ? undefined : markDownBrokers(query.data, nodes)),

@@ -10,9 +10,9 @@ export function formatDuration(ms: number): string {
   if (ms < SECOND) return `${Math.round(ms)} ms`
   if (ms < 10 * SECOND && ms % SECOND !== 0) return `${(ms / SECOND).toFixed(1)} s`
   if (ms < MINUTE) return `${Math.floor(ms / SECOND)} s`
-  if (ms < HOUR) return pair(ms, { unit: MINUTE, name: 'm', minorUnit: SECOND, minorName: 's' })
-  if (ms < DAY) return pair(ms, { unit: HOUR, name: 'h', minorUnit: MINUTE, minorName: 'm' })
-  return pair(ms, { unit: DAY, name: 'd', minorUnit: HOUR, minorName: 'h' })
+  if (ms < HOUR) return formatTwoUnits(ms, { unit: MINUTE, name: 'm', minorUnit: SECOND, minorName: 's' })
+  if (ms < DAY) return formatTwoUnits(ms, { unit: HOUR, name: 'h', minorUnit: MINUTE, minorName: 'm' })
+  return formatTwoUnits(ms, { unit: DAY, name: 'd', minorUnit: HOUR, minorName: 'h' })
 }
 
 /** Formats an age in one unit: `4 s ago`, `12 m ago`, `3 d ago`. */
@@ -24,14 +24,14 @@ export function formatAgo(ageMs: number): string {
   return `${Math.floor(ageMs / DAY)} d ago`
 }
 
-interface Pair {
+interface UnitPair {
   readonly unit: number
   readonly name: string
   readonly minorUnit: number
   readonly minorName: string
 }
 
-function pair(ms: number, { unit, name, minorUnit, minorName }: Pair): string {
+function formatTwoUnits(ms: number, { unit, name, minorUnit, minorName }: UnitPair): string {
   const major = Math.floor(ms / unit)
   const minor = Math.floor((ms % unit) / minorUnit)
   return minor === 0 ? `${major} ${name}` : `${major} ${name} ${minor} ${minorName}`
@@ -52,7 +52,7 @@ const UNITS_MS: readonly (readonly [names: string, ms: number])[] = [
 const AMOUNT = String.raw`(\d+(?:\.\d+)?)\s*(${UNITS_MS.map(([names]) => names).join('|')})(?![a-z])`
 const DURATION = new RegExp(String.raw`^(?:${AMOUNT}\s*)+$`, 'i')
 
-/** Parses a duration in milliseconds: `2 d`, `90 minutes`, `1 h 30 m`. Returns null if the text is not a duration. */
+/** Parses a duration such as `90 minutes` or `1 h 30 m`. Returns milliseconds, or null if the text is invalid. */
 export function parseDuration(text: string): number | null {
   const trimmed = text.trim()
   if (!DURATION.test(trimmed)) return null

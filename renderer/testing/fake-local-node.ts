@@ -1,7 +1,7 @@
 import type { LocalNode } from '#contract/local-cluster'
 
-/** Returns a running broker of the local cluster. `part` overrides its fields. */
-export function fakeLocalNode(id: number, part: Partial<LocalNode> = {}): LocalNode {
+/** Returns a running broker of the local cluster. */
+export function fakeLocalNode(id: number, overrides: Partial<LocalNode> = {}): LocalNode {
   return {
     id,
     role: 'broker',
@@ -25,6 +25,6 @@ export function fakeLocalNode(id: number, part: Partial<LocalNode> = {}): LocalN
     bytesOutPerSec: 0,
     recordsInPerSec: 0,
     busyRatio: 0,
-    ...part,
+    ...overrides,
   }
 }

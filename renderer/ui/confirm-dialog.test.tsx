@@ -24,7 +24,7 @@ async function renderDialog(props: Partial<ConfirmDialogProps> = {}) {
 
 describe('ConfirmDialog', () => {
   it('confirms only after the user has typed the name', async () => {
-    const { dialog, onConfirm } = await renderDialog({ typedName: 'orders' })
+    const { dialog, onConfirm } = await renderDialog({ nameToType: 'orders' })
     const input = dialog.getByRole('textbox')
     await expect.element(input).toHaveFocus()
     await userEvent.keyboard('order{Enter}')

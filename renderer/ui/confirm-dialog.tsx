@@ -9,7 +9,7 @@ export interface ConfirmDialogProps {
   readonly confirmLabel: string
   readonly isDanger?: boolean
   /** The name of the object, which the user must type to confirm. */
-  readonly typedName?: string
+  readonly nameToType?: string
   readonly onCancel: () => void
   /** Receives the typed name, or an empty string if no name is required. */
   readonly onConfirm: (typed: string) => void
@@ -21,12 +21,12 @@ export interface ConfirmDialogProps {
 
 /** A dialog that asks the user to confirm an action. The dialog is open while the component is mounted. */
 export function ConfirmDialog(props: ConfirmDialogProps) {
-  const { title, children, confirmLabel, isDanger, typedName, onCancel, onConfirm, isBusy, problem } = props
+  const { title, children, confirmLabel, isDanger, nameToType, onCancel, onConfirm, isBusy, problem } = props
   const [typed, setTyped] = useState('')
   const [mismatch, setMismatch] = useState<string | null>(null)
   const submit = () => {
-    if (typedName !== undefined && typed !== typedName) {
-      setMismatch(typed === '' ? `Type ${typedName} to continue.` : `This is not ${typedName}.`)
+    if (nameToType !== undefined && typed !== nameToType) {
+      setMismatch(typed === '' ? `Type ${nameToType} to continue.` : `This is not ${nameToType}.`)
       return
     }
     onConfirm(typed)
@@ -49,11 +49,11 @@ export function ConfirmDialog(props: ConfirmDialogProps) {
       }
     >
       {children}
-      {typedName !== undefined && (
+      {nameToType !== undefined && (
         <TextField
           label={
             <>
-              Type <span className="mono">{typedName}</span> to confirm
+              Type <span className="mono">{nameToType}</span> to confirm
             </>
           }
           value={typed}

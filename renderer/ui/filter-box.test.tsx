@@ -32,14 +32,14 @@ describe('FilterBox', () => {
     await expect.element(input).toHaveFocus()
   })
 
-  it('calls onLeave when the user presses the down arrow', async () => {
-    const onLeave = vi.fn()
+  it('calls onFocusRows when the user presses the down arrow', async () => {
+    const onFocusRows = vi.fn()
     const screen = await renderWidget(
-      <FilterBox label="Filter topics" value="" onChange={() => {}} onLeave={onLeave} />,
+      <FilterBox label="Filter topics" value="" onChange={() => {}} onFocusRows={onFocusRows} />,
     )
     await screen.getByRole('textbox').click()
     await userEvent.keyboard('{ArrowDown}')
-    expect(onLeave).toHaveBeenCalledOnce()
+    expect(onFocusRows).toHaveBeenCalledOnce()
   })
 
   it('announces the problem with the filter to screen readers', async () => {

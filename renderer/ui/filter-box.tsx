@@ -11,7 +11,7 @@ export interface FilterBoxProps {
   readonly placeholder?: string
   readonly width?: number | string
   /** Called when the user presses the down arrow or Enter. The caller moves the focus to the rows. */
-  readonly onLeave?: () => void
+  readonly onFocusRows?: () => void
   /** The reason why the filter is invalid. The tooltip shows it, and screen readers announce it. */
   readonly problem?: string | null
 }
@@ -21,7 +21,7 @@ export interface FilterBoxProps {
  * moves the focus to the rows.
  */
 export function FilterBox(props: FilterBoxProps) {
-  const { value, onChange, label, placeholder, width = 320, onLeave, problem } = props
+  const { value, onChange, label, placeholder, width = 320, onFocusRows, problem } = props
   const input = useRef<HTMLInputElement>(null)
   return (
     <div
@@ -58,7 +58,7 @@ export function FilterBox(props: FilterBoxProps) {
             onChange('')
           } else if (event.key === 'ArrowDown' || event.key === 'Enter') {
             event.preventDefault()
-            onLeave?.()
+            onFocusRows?.()
           }
         }}
       />

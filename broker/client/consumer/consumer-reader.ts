@@ -108,7 +108,7 @@ export class ConsumerReader {
     } else if (error instanceof TopicReplacedError) {
       // Continue at the same offset, as the Java consumer does. If the log of the new leader does not contain
       // this offset, reset the position.
-      partition.seekInTopic({ offset: partition.offset })
+      partition.seekInRecreatedTopic({ offset: partition.offset })
     } else if (isPermanent) this.#storeFailure(partition, error)
   }
 

@@ -18,8 +18,8 @@ export interface ProducerIdSource {
   /** Highest Produce version for batches of this producer, or undefined if there is no limit. */
   readonly maxProduceVersion: number | undefined
   /**
-   * Returns true if batches of the partition can be sent. Otherwise, calls `onChange` once when the caller must check
-   * again.
+   * Returns true if batches of the partition can be sent. Otherwise, returns false and later calls `onChange` once. The
+   * caller must then check again.
    */
   canSendTo(partition: TopicPartition, onChange: () => void): boolean
   /** Removes the producer id after a gap in its sequence numbers. */

@@ -12,8 +12,8 @@ import type { FetchedPartition, Isolation } from '../client-types.ts'
 
 /**
  * Receives a record and its batch. Returns false to stop after this record, and `again` to stop before it: the next
- * `read` then starts with the same record. The record view is reused between calls. `isAborted` is true only for
- * readers that mark aborted records.
+ * `read` then starts with the same record. The record view is reused between calls. `isAborted` is true only if
+ * `marksAborted` is set.
  */
 export type RecordVisitor = (record: RecordView, batch: BatchHeader, isAborted: boolean) => boolean | 'again'
 
@@ -37,7 +37,7 @@ interface OpenBatch {
   /** Offset after the last decoded record. */
   decodedEndOffset: number
   /** True if the visitor wants to receive the current record again. */
-  isRepeated: boolean
+  repeatsRecord: boolean
 }
 
 export class FetchedBatches {
@@ -47,7 +47,7 @@ export class FetchedBatches {
   readonly #batches: readonly BatchHeader[]
   readonly #abortedTransactions: AbortedTransactionFilter | null
   readonly #marksAborted: boolean
-  #nextBatch = 0
+  #nextBatchIndex = 0
   #openBatch: OpenBatch | null = null
   #nextOffset: number
 
@@ -97,21 +97,21 @@ export class FetchedBatches {
    */
   read(endOffset: number, visit: RecordVisitor, filter?: BatchFilter): boolean {
     while (this.#nextOffset < endOffset) {
-      this.#openBatch ??= this.#openNext()
+      this.#openBatch ??= this.#openNextBatch()
       if (this.#openBatch === null) return false
       const openBatch = this.#openBatch
       const { batch, records, isAborted } = openBatch
-      const isComplete =
+      const isAtBatchStart =
         openBatch.decodedEndOffset === batch.baseOffset && batch.baseOffset >= this.#nextOffset
-      if (filter !== undefined && isComplete && batch.lastOffset < endOffset) {
+      if (filter !== undefined && isAtBatchStart && batch.lastOffset < endOffset) {
         if (!filter(records.view.bytes, batch)) {
           this.#finishBatch(batch)
           return true
         }
       }
-      while (openBatch.isRepeated || records.next()) {
+      while (openBatch.repeatsRecord || records.next()) {
         const { view } = records
-        openBatch.isRepeated = false
+        openBatch.repeatsRecord = false
         if (view.offset < openBatch.decodedEndOffset || view.offset > batch.lastOffset) {
           throw new KafkaError('CORRUPT_MESSAGE', `a record has the invalid offset ${view.offset}`)
         }
@@ -122,14 +122,14 @@ export class FetchedBatches {
           return true
         }
         this.#nextOffset = view.offset + 1
-        const next = visit(view, batch, isAborted)
-        if (next === 'again') {
-          openBatch.isRepeated = true
+        const visitResult = visit(view, batch, isAborted)
+        if (visitResult === 'again') {
+          openBatch.repeatsRecord = true
           openBatch.decodedEndOffset = view.offset
           this.#nextOffset = view.offset
           return true
         }
-        if (next) continue
+        if (visitResult) continue
         if (records.remaining === 0) this.#finishBatch(batch)
         return true
       }
@@ -140,18 +140,18 @@ export class FetchedBatches {
 
   /** Skips the batch that `read` could not decode. */
   skipBatch(): UnreadableBatch {
-    const batch = this.#openBatch?.batch ?? this.#batches[this.#nextBatch]
+    const batch = this.#openBatch?.batch ?? this.#batches[this.#nextBatchIndex]
     if (batch === undefined) throw new KafkaError('INVALID_REQUEST', 'There is no batch to skip')
     const offset = Math.min(this.#openBatch?.decodedEndOffset ?? batch.baseOffset, batch.lastOffset)
-    if (this.#openBatch === null) this.#nextBatch += 1
+    if (this.#openBatch === null) this.#nextBatchIndex += 1
     this.#finishBatch(batch)
     return { offset, lastOffset: batch.lastOffset, isPartlyReadable: offset > batch.baseOffset }
   }
 
   /** Opens the next batch that contains records for the reader. Returns null if no such batch is left. */
-  #openNext(): OpenBatch | null {
+  #openNextBatch(): OpenBatch | null {
     for (;;) {
-      const batch = this.#batches[this.#nextBatch]
+      const batch = this.#batches[this.#nextBatchIndex]
       if (batch === undefined) return null
       if (!isCrcValid(this.#records, batch)) {
         throw new KafkaError('CORRUPT_MESSAGE', 'the checksum of the batch does not match')
@@ -159,10 +159,10 @@ export class FetchedBatches {
       const isAborted = this.#abortedTransactions?.isAborted(this.#records, batch) ?? false
       if ((!isAborted || this.#marksAborted) && !batch.isControl && batch.lastOffset >= this.#nextOffset) {
         const records = new BatchRecords(this.#records, batch)
-        this.#nextBatch += 1
-        return { batch, records, isAborted, decodedEndOffset: batch.baseOffset, isRepeated: false }
+        this.#nextBatchIndex += 1
+        return { batch, records, isAborted, decodedEndOffset: batch.baseOffset, repeatsRecord: false }
       }
-      this.#nextBatch += 1
+      this.#nextBatchIndex += 1
       this.#finishBatch(batch)
     }
   }

@@ -13,10 +13,7 @@ export interface ReadPosition {
   readonly endOffset?: number
 }
 
-/**
- * Reads one partition for a `RecordReader`. It has the position of the reader and at most two buffered
- * responses.
- */
+/** Reads one partition for a `RecordReader`. It holds the read position and at most two buffered responses. */
 export class PartitionReader implements TopicPartition {
   readonly topic: string
   readonly partition: number
@@ -28,17 +25,17 @@ export class PartitionReader implements TopicPartition {
   isFetching = false
   /** Earliest time of the next fetch after a failure, in monotonic time. Set by the record reader. */
   notBeforeMs = 0
-  /** Time since which all fetches have failed, in monotonic time. Null if the last fetch succeeded. */
+  /** Monotonic time when the fetches started to fail. Null if the last fetch succeeded. */
   failingSinceMs: number | null = null
-  /** True if only records of open transactions follow. Set by a record reader that marks aborted records. */
+  /** True once the reader has reached the last stable offset and more records follow. Only set with `marksAborted`. */
   isBeyondStableOffset = false
   /** Increases with every `seek`. Responses to earlier fetches are ignored. */
   seekCount = 0
-  /** End of the log for this reader, as of the last fetch. Null before the first fetch. */
+  /** The latest high watermark, or last stable offset with `readCommitted`. Null before the first fetch. */
   logEndOffset: number | null = null
   #offset: number
   #endOffset: number
-  #buffered: FetchedBatches[] = []
+  #bufferedResponses: FetchedBatches[] = []
 
   constructor(partition: TopicPartition, position: ReadPosition) {
     this.topic = partition.topic
@@ -62,14 +59,15 @@ export class PartitionReader implements TopicPartition {
   }
 
   /** True if `read` can continue without another fetch. */
-  get isBuffered(): boolean {
-    return this.#buffered.length > 0
+  get hasBufferedBatches(): boolean {
+    return this.#bufferedResponses.length > 0
   }
 
   /** Offset of the next fetch, or null if no fetch is necessary. */
   get fetchOffset(): number | null {
-    if (this.isPaused || this.isFetching || this.#buffered.length >= MAX_BUFFERED_RESPONSES) return null
-    const offset = this.#buffered.at(-1)?.endOffset ?? this.#offset
+    if (this.isPaused || this.isFetching || this.#bufferedResponses.length >= MAX_BUFFERED_RESPONSES)
+      return null
+    const offset = this.#bufferedResponses.at(-1)?.endOffset ?? this.#offset
     return offset < this.#endOffset ? offset : null
   }
 
@@ -77,51 +75,51 @@ export class PartitionReader implements TopicPartition {
   seek(position: ReadPosition): void {
     this.#offset = position.offset
     this.#endOffset = position.endOffset ?? Number.POSITIVE_INFINITY
-    this.#buffered = []
+    this.#bufferedResponses = []
     this.isBeyondStableOffset = false
     this.seekCount += 1
     this.notBeforeMs = 0
   }
 
   /** Like `seek`, but continues in a new topic with the same name. */
-  seekInTopic(position: ReadPosition): void {
+  seekInRecreatedTopic(position: ReadPosition): void {
     this.topicId = null
     this.seek(position)
   }
 
   /** Adds the batches that were fetched at `fetchOffset`. */
   add(batches: FetchedBatches): void {
-    this.#buffered.push(batches)
+    this.#bufferedResponses.push(batches)
   }
 
   /**
-   * Passes buffered records to `visit` until it returns false or no records are left. Also returns after each
-   * batch that `filter` rejects, so that the caller can limit the time. @throws KafkaError CORRUPT_MESSAGE
-   * for a batch that cannot be decoded. `skipBatch` continues after it.
+   * Passes buffered records to `visit` until it returns false or no records are left. Also returns after each batch
+   * that `filter` rejects, so that the caller can check its deadline. @throws KafkaError CORRUPT_MESSAGE for a batch
+   * that cannot be decoded. `skipBatch` continues after it.
    */
   read(visit: RecordVisitor, filter?: BatchFilter): void {
     for (;;) {
-      const [first] = this.#buffered
+      const [first] = this.#bufferedResponses
       if (first === undefined || this.isAtEnd) break
       const { seekCount } = this
       try {
         const isStopped = first.read(this.#endOffset, visit, filter)
         if (seekCount !== this.seekCount) return
         if (isStopped) break
-        this.#buffered.shift()
+        this.#bufferedResponses.shift()
       } finally {
         if (seekCount === this.seekCount) this.#offset = Math.min(first.nextOffset, this.#endOffset)
       }
     }
-    if (this.isAtEnd) this.#buffered = []
+    if (this.isAtEnd) this.#bufferedResponses = []
   }
 
   /** Skips the batch that `read` could not decode. */
   skipBatch(): UnreadableBatch | null {
-    const [first] = this.#buffered
+    const [first] = this.#bufferedResponses
     if (first === undefined) return null
-    const isSkipped = first.skipBatch()
+    const skippedBatch = first.skipBatch()
     this.#offset = Math.min(first.nextOffset, this.#endOffset)
-    return isSkipped
+    return skippedBatch
   }
 }

@@ -46,29 +46,29 @@ export async function planRanges(
   options: CallOptions,
 ): Promise<RangePlan> {
   const { topic, partitions, start, end, isolation } = query
-  const withLeader = partitions.filter(({ leaderId }) => leaderId >= 0)
+  const partitionsWithLeader = partitions.filter(({ leaderId }) => leaderId >= 0)
   const offsetsAt = (timestampMs: Int64) =>
     source.admin.listOffsets(
-      withLeader.map(({ partition }) => ({ topic, partition, timestampMs })),
+      partitionsWithLeader.map(({ partition }) => ({ topic, partition, timestampMs })),
       { ...options, isolation },
     )
-  const timedOffsets = (position: RangeStart) =>
+  const lookUpTimestamp = (position: RangeStart) =>
     position.type === 'timestamp' ? offsetsAt(position.timestampMs) : null
-  const [starts, ends, timedStarts, timedEnds] = await Promise.all([
+  const [starts, ends, startsByTimestamp, endsByTimestamp] = await Promise.all([
     offsetsAt(EARLIEST_TIMESTAMP),
     offsetsAt(LATEST_TIMESTAMP),
-    timedOffsets(start),
-    timedOffsets(end),
+    lookUpTimestamp(start),
+    lookUpTimestamp(end),
   ])
   const unreadablePartitions = partitions
     .filter(({ leaderId }) => leaderId < 0)
     .map(({ partition }) => ({ partition, reason: 'The partition currently has no leader.' }))
   const ranges: OffsetRange[] = []
-  for (const [index, { partition }] of withLeader.entries()) {
+  for (const [index, { partition }] of partitionsWithLeader.entries()) {
     const results = [
       starts[index],
       ends[index],
-      ...[timedStarts, timedEnds].flatMap((rows) => rows?.[index] ?? []),
+      ...[startsByTimestamp, endsByTimestamp].flatMap((rows) => rows?.[index] ?? []),
     ]
     const failure = results.find((result) => result === undefined || result.error !== null)
     const log = { first: starts[index]?.offset ?? -1, end: ends[index]?.offset ?? -1 }
@@ -79,8 +79,8 @@ export async function planRanges(
       })
       continue
     }
-    const from = offsetOf(start, log, timedStarts?.[index]?.offset)
-    const to = offsetOf(end, log, timedEnds?.[index]?.offset)
+    const from = offsetOf(start, log, startsByTimestamp?.[index]?.offset)
+    const to = offsetOf(end, log, endsByTimestamp?.[index]?.offset)
     ranges.push({ partition, from, to: Math.max(from, to) })
   }
   return { ranges, unreadable: unreadablePartitions }

@@ -20,29 +20,29 @@ class ScriptedCluster implements RecordSource {
   topicId = 'id-1'
   leaders = [1]
   /** End of the log of each partition. Each batch has one record. */
-  ends = [10]
+  endOffsets = [10]
   /** First offset of every partition. */
-  start = 0
+  logStartOffset = 0
   readonly clock = new ManualClock()
   readonly fetches: FetchQuery[] = []
-  metadataCount = 0
-  /** The first fetches get the empty response of a client above its quota. */
+  metadataRequestCount = 0
+  /** Number of initial fetches that are throttled and get an empty response. */
   throttledCount = 0
 
   readonly admin: RecordSource['admin'] = {
-    listOffsets: async (expectedValues) =>
-      expectedValues.map(({ topic, partition, timestampMs }) => ({
+    listOffsets: async (queries) =>
+      queries.map(({ topic, partition, timestampMs }) => ({
         topic,
         partition,
         timestampMs: -1,
         leaderEpoch: 0,
-        offset: timestampMs === -2 ? this.start : (this.ends[partition] ?? 0),
+        offset: timestampMs === -2 ? this.logStartOffset : (this.endOffsets[partition] ?? 0),
         error: null,
       })),
   }
 
   async metadata(): Promise<ClusterMetadata> {
-    this.metadataCount += 1
+    this.metadataRequestCount += 1
     const partitions = this.leaders.map((leaderId, partition) => ({
       partition,
       leaderId,
@@ -60,19 +60,19 @@ class ScriptedCluster implements RecordSource {
     this.fetches.push(query)
     if (this.fetches.length <= this.throttledCount) return []
     const isAtEnd = query.partitions.every(
-      ({ partition, fetchOffset }) => fetchOffset >= (this.ends[partition] ?? 0),
+      ({ partition, fetchOffset }) => fetchOffset >= (this.endOffsets[partition] ?? 0),
     )
     if (isAtEnd) await delay(this.clock, query.maxWaitMs, query.signal)
     return query.partitions.map(({ topic, partition, topicId, fetchOffset }) => ({
       topic,
       partition,
       error: this.#errorFor(query.broker, { partition, topicId, fetchOffset }),
-      highWatermark: this.ends[partition] ?? 0,
-      lastStableOffset: this.ends[partition] ?? 0,
+      highWatermark: this.endOffsets[partition] ?? 0,
+      lastStableOffset: this.endOffsets[partition] ?? 0,
       logStartOffset: 0,
       abortedTransactions: [],
       records:
-        fetchOffset < (this.ends[partition] ?? 0)
+        fetchOffset < (this.endOffsets[partition] ?? 0)
           ? encodeBatch({
               baseOffset: fetchOffset,
               records: [{ timestampMs: 1, key: null, value: Buffer.from(`${this.topicId}:${fetchOffset}`) }],
@@ -87,12 +87,12 @@ class ScriptedCluster implements RecordSource {
   ): KafkaError | null {
     if (typeof requested.topicId === 'string' && requested.topicId !== this.topicId)
       return new KafkaError('UNKNOWN_TOPIC_ID')
-    if (requested.fetchOffset < this.start) return new KafkaError('OFFSET_OUT_OF_RANGE')
+    if (requested.fetchOffset < this.logStartOffset) return new KafkaError('OFFSET_OUT_OF_RANGE')
     return this.leaders[requested.partition] === broker ? null : new KafkaError('NOT_LEADER_OR_FOLLOWER')
   }
 }
 
-function readerOn(cluster: ScriptedCluster, options: Partial<RecordReaderOptions> = {}) {
+function createReader(cluster: ScriptedCluster, options: Partial<RecordReaderOptions> = {}) {
   const { clock } = cluster
   const failures: KafkaError[] = []
   const reader: RecordReader = new RecordReader(cluster, {
@@ -125,7 +125,7 @@ function readerOn(cluster: ScriptedCluster, options: Partial<RecordReaderOptions
 describe('a record reader', () => {
   it('reads a range and sends no fetch after the end of the range', async () => {
     const cluster = new ScriptedCluster()
-    const { reader, readValues } = readerOn(cluster)
+    const { reader, readValues } = createReader(cluster)
     const partition = reader.open({ topic: 't', partition: 0 }, { offset: 3, endOffset: 6 })
     expect(await readValues(partition, 9)).toEqual(['id-1:3', 'id-1:4', 'id-1:5'])
     expect(partition.isAtEnd).toBe(true)
@@ -135,14 +135,14 @@ describe('a record reader', () => {
   it('continues after throttled fetches', async () => {
     const cluster = new ScriptedCluster()
     cluster.throttledCount = 2
-    const { reader, readValues, failures } = readerOn(cluster)
+    const { reader, readValues, failures } = createReader(cluster)
     expect(await readValues(reader.open({ topic: 't', partition: 0 }, { offset: 0 }), 1)).toEqual(['id-1:0'])
     expect(failures).toEqual([])
   })
 
   it('buffers at most two responses per partition if the caller does not read', async () => {
     const cluster = new ScriptedCluster()
-    const { reader, clock } = readerOn(cluster)
+    const { reader, clock } = createReader(cluster)
     reader.open({ topic: 't', partition: 0 }, { offset: 0 })
     reader.advance()
     for (let attempt = 0; attempt < 20; attempt += 1) {
@@ -154,7 +154,7 @@ describe('a record reader', () => {
 
   it('sends fetches to the new leader after an election', async () => {
     const cluster = new ScriptedCluster()
-    const { reader, readValues } = readerOn(cluster)
+    const { reader, readValues } = createReader(cluster)
     const partition = reader.open({ topic: 't', partition: 0 }, { offset: 0, endOffset: 8 })
     await readValues(partition, 2)
     cluster.leaders = [2]
@@ -164,28 +164,28 @@ describe('a record reader', () => {
 
   it('stops when the topic is deleted and re-created', async () => {
     const cluster = new ScriptedCluster()
-    const { reader, failures, readValues } = readerOn(cluster)
+    const { reader, failures, readValues } = createReader(cluster)
     const partition = reader.open({ topic: 't', partition: 0 }, { offset: 0 })
     await readValues(partition, 2)
     cluster.topicId = 'id-2'
     const values = await readValues(partition, 9)
     expect(values.every((value) => value.startsWith('id-1:'))).toBe(true)
     expect(failures.some((error) => error instanceof TopicReplacedError)).toBe(true)
-    partition.seekInTopic({ offset: 0 })
+    partition.seekInRecreatedTopic({ offset: 0 })
     expect(await readValues(partition, 2)).toEqual(['id-2:0', 'id-2:1'])
   })
 
   it('continues at the log start offset if records were deleted', async () => {
     const cluster = new ScriptedCluster()
-    const { reader, readValues } = readerOn(cluster)
+    const { reader, readValues } = createReader(cluster)
     const partition = reader.open({ topic: 't', partition: 0 }, { offset: 0, endOffset: 9 })
-    cluster.start = 7
+    cluster.logStartOffset = 7
     expect(await readValues(partition, 9)).toEqual(['id-1:7', 'id-1:8'])
   })
 
   it('reports an error if the log ends before the end of the range', async () => {
     const cluster = new ScriptedCluster()
-    const { reader, failures, readValues } = readerOn(cluster)
+    const { reader, failures, readValues } = createReader(cluster)
     const partition = reader.open({ topic: 't', partition: 0 }, { offset: 9, endOffset: 12 })
     expect(await readValues(partition, 3)).toEqual(['id-1:9'])
     expect(failures[0]?.message).toContain('ends before offset 10')
@@ -194,9 +194,9 @@ describe('a record reader', () => {
   it('reports new partitions after a periodic metadata request', async () => {
     const cluster = new ScriptedCluster()
     const counts: number[] = []
-    const { reader, clock } = readerOn(cluster, {
+    const { reader, clock } = createReader(cluster, {
       refreshIntervalMs: 1_000,
-      onTopic: ({ partitions }) => counts.push(partitions.length),
+      onTopicMetadata: ({ partitions }) => counts.push(partitions.length),
     })
     reader.open({ topic: 't', partition: 0 }, { offset: 10 })
     reader.advance()
@@ -215,7 +215,7 @@ describe('a record reader', () => {
     const cluster = new ScriptedCluster()
     cluster.leaders = [-1]
     const failingForMs: number[] = []
-    const { reader, clock } = readerOn(cluster, {
+    const { reader, clock } = createReader(cluster, {
       onFailure: (_partition, failure) => failingForMs.push(failure.failingForMs),
     })
     reader.open({ topic: 't', partition: 0 }, { offset: 0 })
@@ -225,7 +225,7 @@ describe('a record reader', () => {
       clock.advance(10)
     }
     expect(failingForMs.at(-1)).toBeGreaterThan(3_000)
-    expect(cluster.metadataCount).toBeLessThan(80)
+    expect(cluster.metadataRequestCount).toBeLessThan(80)
     reader.close()
     expect(clock.pendingCount).toBe(0)
   })

@@ -32,8 +32,8 @@ const MAX_FETCH_BYTES = 16 * MIB
 const MIN_PARTITION_BYTES = 64 * 1024
 const MAX_PARTITION_BYTES = MIB
 /**
- * Maximum size of the records of a partition after a truncated first batch. Only brokers before Kafka 0.10.1 truncate
- * the first batch.
+ * If the first batch is truncated, the reader doubles the partition's fetch size, up to this limit. Only brokers before
+ * Kafka 0.10.1 truncate the first batch.
  */
 const MAX_TRUNCATED_PARTITION_BYTES = 64 * MIB
 /** Maximum number of partitions in one fetch. */
@@ -46,8 +46,8 @@ const OUT_OF_RANGE_PAUSE_MS = 20
 /** Pause after a throttled fetch. The broker delays the next fetch for the rest of the throttle time. */
 const THROTTLED_PAUSE_MS = 50
 
-/** A missing topic counts as a permanent failure after `maxFailureMs / MISSING_TOPIC_FACTOR`. */
-const MISSING_TOPIC_FACTOR = 4
+/** A missing topic counts as a permanent failure after `maxFailureMs / MISSING_TOPIC_DIVISOR`. */
+const MISSING_TOPIC_DIVISOR = 4
 
 /** The functions of the Kafka client that a reader needs. */
 export interface RecordSource {
@@ -61,7 +61,7 @@ export interface RecordSource {
 /** A failed fetch of a partition. */
 export interface ReadFailure {
   readonly error: KafkaError
-  /** Time for which all fetches of the partition have failed. */
+  /** How long the fetches of the partition have been failing. */
   readonly failingForMs: number
   /** True if a retry cannot help, or if all attempts have failed for `maxFailureMs`. */
   readonly isPermanent: boolean
@@ -88,10 +88,7 @@ export interface RecordReaderOptions {
   readonly outOfRange: 'continue' | 'report'
   /** Records have arrived, or a fetch is due. Call `advance`, then read. */
   readonly onChange: () => void
-  /**
-   * A fetch has failed. The reader retries after a pause. The listener can move, pause or remove the
-   * partition.
-   */
+  /** A fetch has failed. The reader retries after a pause. The listener can seek, pause or remove the partition. */
   readonly onFailure: (partition: PartitionReader, failure: ReadFailure) => void
   /**
    * Interval of metadata requests that find new partitions and recreated topics. By default, the reader
@@ -99,7 +96,7 @@ export interface RecordReaderOptions {
    */
   readonly refreshIntervalMs?: number
   /** Receives the metadata of a topic after every metadata request. */
-  readonly onTopic?: (topic: TopicMetadata) => void
+  readonly onTopicMetadata?: (topic: TopicMetadata) => void
 }
 
 /** The topic was deleted, and another topic with the same name exists. Seek to read the new topic. */
@@ -122,13 +119,13 @@ export class RecordReader {
   readonly #partitions = new Set<PartitionReader>()
   readonly #topics = new Map<string, TopicMetadata>()
   readonly #busyLeaders = new Set<number>()
-  readonly #maxBytes = new WeakMap<PartitionReader, number>()
+  readonly #maxBytesByPartition = new WeakMap<PartitionReader, number>()
   readonly #closeController = new AbortController()
   #isRefreshing = false
   #needsRefresh = false
   #refreshedAtMs = Number.POSITIVE_INFINITY
-  #failedFetches = 0
-  #firstIndex = 0
+  #failedFetchCount = 0
+  #rotationCount = 0
   #cancelTimer: CancelTimer = () => {}
 
   constructor(source: RecordSource, options: RecordReaderOptions) {
@@ -152,7 +149,7 @@ export class RecordReader {
   refetch(partition: PartitionReader): void {
     const { clock, random } = this.#options.runtime
     partition.seek(partition)
-    partition.notBeforeMs = clock.monotonicMs() + backoffMs(this.#failedFetches + 1, random)
+    partition.notBeforeMs = clock.monotonicMs() + backoffMs(this.#failedFetchCount + 1, random)
   }
 
   /** Cancels all fetches. */
@@ -162,17 +159,17 @@ export class RecordReader {
     this.#partitions.clear()
   }
 
-  /** Sends a fetch to every leader that has due partitions and no fetch in flight. */
+  /** Sends a fetch to every leader that has fetchable partitions and no fetch in flight. */
   advance(): void {
     if (this.#closeController.signal.aborted) return
     const { runtime, refreshIntervalMs } = this.#options
     const nowMs = runtime.clock.monotonicMs()
     const byLeader = new Map<number, PartitionReader[]>()
-    let nextMs = Number.POSITIVE_INFINITY
+    let nextRetryAtMs = Number.POSITIVE_INFINITY
     for (const partition of this.#partitions) {
       if (partition.fetchOffset === null) continue
       if (partition.notBeforeMs > nowMs) {
-        nextMs = Math.min(nextMs, partition.notBeforeMs)
+        nextRetryAtMs = Math.min(nextRetryAtMs, partition.notBeforeMs)
         continue
       }
       const leader = this.#leaderOf(partition)
@@ -186,14 +183,14 @@ export class RecordReader {
     if (nowMs >= this.#refreshedAtMs + (refreshIntervalMs ?? Number.POSITIVE_INFINITY))
       this.#needsRefresh = true
     if (this.#needsRefresh) this.#refreshMetadata()
-    this.#scheduleChange(nextMs)
+    this.#scheduleWakeUp(nextRetryAtMs)
     for (const [leader, partitions] of byLeader) void this.#fetch(leader, this.#rotate(partitions))
-    this.#firstIndex += 1
+    this.#rotationCount += 1
   }
 
-  /** Starts with another partition each time, because a full response omits the last partitions. */
+  /** Starts with a different partition each time, because a full response omits the last partitions. */
   #rotate(partitions: readonly PartitionReader[]): readonly PartitionReader[] {
-    const start = (this.#firstIndex * MAX_PARTITIONS_PER_FETCH) % partitions.length
+    const start = (this.#rotationCount * MAX_PARTITIONS_PER_FETCH) % partitions.length
     const rotatedPartitions = [...partitions.slice(start), ...partitions.slice(0, start)]
     // A fetch has one isolation level for all partitions.
     return rotatedPartitions
@@ -234,7 +231,7 @@ export class RecordReader {
       partition.topicId ??= this.#topics.get(partition.topic)?.topicId ?? null
     }
     try {
-      const rows = await this.#source.fetchBatches({
+      const responses = await this.#source.fetchBatches({
         broker: leader,
         maxWaitMs,
         minBytes: MIN_FETCH_BYTES,
@@ -245,20 +242,20 @@ export class RecordReader {
           topicId: partition.topicId,
           partition: partition.partition,
           fetchOffset: offset,
-          maxBytes: this.#maxBytes.get(partition) ?? partitionBytes,
+          maxBytes: this.#maxBytesByPartition.get(partition) ?? partitionBytes,
           leaderEpoch: this.#topics.get(partition.topic)?.partitions[partition.partition]?.leaderEpoch ?? -1,
         })),
         signal: this.#closeController.signal,
         timeoutMs: fetchTimeoutMs,
       })
-      this.#failedFetches = 0
-      this.#receive(fetches, rows, sentAtMs)
+      this.#failedFetchCount = 0
+      this.#handleResponse(fetches, responses, sentAtMs)
     } catch (error) {
       if (this.#closeController.signal.aborted) return
       if (!(error instanceof KafkaError)) throw error
-      this.#failedFetches += 1
+      this.#failedFetchCount += 1
       this.#needsRefresh = true
-      for (const fetch of fetches) this.#fail(fetch, { error, sentAtMs })
+      for (const fetch of fetches) this.#failFetch(fetch, { error, sentAtMs })
     } finally {
       this.#busyLeaders.delete(leader)
       for (const partition of partitions) partition.isFetching = false
@@ -266,30 +263,35 @@ export class RecordReader {
     }
   }
 
-  #receive(fetches: readonly SentFetch[], rows: readonly FetchedPartition[], sentAtMs: number): void {
-    const rowByKey = new Map(rows.map((row) => [partitionKey(row), row]))
+  #handleResponse(
+    fetches: readonly SentFetch[],
+    responses: readonly FetchedPartition[],
+    sentAtMs: number,
+  ): void {
+    const responseByPartition = new Map(responses.map((response) => [partitionKey(response), response]))
     for (const fetch of fetches) {
-      const row = rowByKey.get(partitionKey(fetch.partition))
+      const response = responseByPartition.get(partitionKey(fetch.partition))
       if (!this.#partitions.has(fetch.partition) || fetch.partition.seekCount !== fetch.seekCount) continue
-      if (rows.length === 0) {
-        // Above the quota of the client, the response has no partitions (KIP-219).
+      if (responses.length === 0) {
+        // A throttled response contains no partitions (KIP-219).
         fetch.partition.failingSinceMs = null
         fetch.partition.notBeforeMs = this.#options.runtime.clock.monotonicMs() + THROTTLED_PAUSE_MS
-      } else if (row === undefined) {
+      } else if (response === undefined) {
         const error = new KafkaError(
           'UNKNOWN_SERVER_ERROR',
           'The response of the leader does not contain the partition',
         )
-        this.#fail(fetch, { error, sentAtMs })
-      } else if (row.error !== null) {
-        if (isKafkaError(row.error, LEADERSHIP_ERRORS)) this.#needsRefresh = true
-        const isOutOfRange = row.error.errorName === 'OFFSET_OUT_OF_RANGE'
-        if (isOutOfRange && this.#options.outOfRange === 'continue') void this.#moveIntoRange(fetch, sentAtMs)
-        else this.#fail(fetch, { error: row.error, sentAtMs })
-      } else if (fetch === fetches[0] && this.#endsTooEarly(fetch, row)) {
+        this.#failFetch(fetch, { error, sentAtMs })
+      } else if (response.error !== null) {
+        if (isKafkaError(response.error, LEADERSHIP_ERRORS)) this.#needsRefresh = true
+        const isOutOfRange = response.error.errorName === 'OFFSET_OUT_OF_RANGE'
+        if (isOutOfRange && this.#options.outOfRange === 'continue')
+          void this.#seekToNearestOffset(fetch, sentAtMs)
+        else this.#failFetch(fetch, { error: response.error, sentAtMs })
+      } else if (fetch === fetches[0] && this.#endsTooEarly(fetch, response)) {
         const message = `The partition ends before offset ${fetch.offset}`
-        this.#fail(fetch, { error: new KafkaError('OFFSET_NOT_AVAILABLE', message), sentAtMs })
-      } else this.#buffer(fetch, row, sentAtMs)
+        this.#failFetch(fetch, { error: new KafkaError('OFFSET_NOT_AVAILABLE', message), sentAtMs })
+      } else this.#bufferResponse(fetch, response, sentAtMs)
     }
   }
 
@@ -297,22 +299,22 @@ export class RecordReader {
    * True if offsets of the range are missing because the log was truncated or the new leader has not caught up yet.
    * Only the first partition of a fetch is guaranteed to receive all available records.
    */
-  #endsTooEarly({ partition, offset }: SentFetch, row: FetchedPartition): boolean {
+  #endsTooEarly({ partition, offset }: SentFetch, response: FetchedPartition): boolean {
     const isBounded = partition.endOffset !== Number.POSITIVE_INFINITY
-    return isBounded && row.records.length === 0 && this.#endOf(row) <= offset
+    return isBounded && response.records.length === 0 && this.#readableEndOffset(response) <= offset
   }
 
-  #endOf(row: FetchedPartition): number {
-    return this.#options.isolation === 'readCommitted' && row.lastStableOffset >= 0
-      ? row.lastStableOffset
-      : row.highWatermark
+  #readableEndOffset(response: FetchedPartition): number {
+    return this.#options.isolation === 'readCommitted' && response.lastStableOffset >= 0
+      ? response.lastStableOffset
+      : response.highWatermark
   }
 
   /**
-   * Continues at the nearest offset of the log. The response to the fetch does not contain this offset (Kafka
-   * returns -1).
+   * Seeks to the nearest valid offset. This needs ListOffsets, because a fetch response with OFFSET_OUT_OF_RANGE
+   * contains -1 for all offsets.
    */
-  async #moveIntoRange(fetch: SentFetch, sentAtMs: number): Promise<void> {
+  async #seekToNearestOffset(fetch: SentFetch, sentAtMs: number): Promise<void> {
     const { topic, partition, seekCount } = fetch.partition
     fetch.partition.notBeforeMs = Number.POSITIVE_INFINITY
     const { isolation, fetchTimeoutMs } = this.#options
@@ -335,38 +337,38 @@ export class RecordReader {
     } catch (error) {
       if (this.#closeController.signal.aborted) return
       if (!(error instanceof KafkaError)) throw error
-      this.#fail(fetch, { error, sentAtMs })
+      this.#failFetch(fetch, { error, sentAtMs })
       this.#options.onChange()
     }
   }
 
-  #buffer(fetch: SentFetch, row: FetchedPartition, sentAtMs: number): void {
+  #bufferResponse(fetch: SentFetch, response: FetchedPartition, sentAtMs: number): void {
     const { partition, offset } = fetch
-    partition.logEndOffset = this.#endOf(row)
+    partition.logEndOffset = this.#readableEndOffset(response)
     try {
       const isolation = this.#isolationOf(partition)
       const { marksAborted = false } = this.#options
-      const batches = new FetchedBatches(row, { offset, isolation, marksAborted })
+      const batches = new FetchedBatches(response, { offset, isolation, marksAborted })
       partition.failingSinceMs = null
-      if (row.records.length === 0) {
-        partition.isBeyondStableOffset = marksAborted && row.highWatermark > offset
+      if (response.records.length === 0) {
+        partition.isBeyondStableOffset = marksAborted && response.highWatermark > offset
         return
       }
       if (!batches.isIncomplete) {
         partition.add(batches)
         return
       }
-      const maxBytes = 2 * (this.#maxBytes.get(partition) ?? MAX_PARTITION_BYTES)
+      const maxBytes = 2 * (this.#maxBytesByPartition.get(partition) ?? MAX_PARTITION_BYTES)
       if (maxBytes > MAX_TRUNCATED_PARTITION_BYTES) throw new KafkaError('RECORD_LIST_TOO_LARGE')
-      this.#maxBytes.set(partition, maxBytes)
+      this.#maxBytesByPartition.set(partition, maxBytes)
     } catch (cause) {
       if (!(cause instanceof KafkaError)) throw cause
       const message = `The records from offset ${offset} cannot be read: ${cause.message}`
-      this.#fail(fetch, { error: new KafkaError(cause.errorName, message, { cause }), sentAtMs })
+      this.#failFetch(fetch, { error: new KafkaError(cause.errorName, message, { cause }), sentAtMs })
     }
   }
 
-  #fail(
+  #failFetch(
     { partition, seekCount }: SentFetch,
     failure: { readonly error: KafkaError; readonly sentAtMs: number },
   ): void {
@@ -374,7 +376,7 @@ export class RecordReader {
     const { clock, random } = this.#options.runtime
     const nowMs = clock.monotonicMs()
     partition.failingSinceMs ??= failure.sentAtMs
-    partition.notBeforeMs = nowMs + backoffMs(this.#failedFetches + 1, random)
+    partition.notBeforeMs = nowMs + backoffMs(this.#failedFetchCount + 1, random)
     const failingForMs = nowMs - partition.failingSinceMs
     const { error } = failure
     this.#options.onFailure(partition, {
@@ -390,10 +392,10 @@ export class RecordReader {
     const { maxFailureMs = Number.POSITIVE_INFINITY } = this.#options
     // A topic that does not exist was probably deleted.
     const isMissing = isKafkaError(error, MISSING_TOPIC_ERRORS)
-    return failingForMs >= (isMissing ? maxFailureMs / MISSING_TOPIC_FACTOR : maxFailureMs)
+    return failingForMs >= (isMissing ? maxFailureMs / MISSING_TOPIC_DIVISOR : maxFailureMs)
   }
 
-  /** Requests the leaders, with one request at a time. */
+  /** Looks up the partition leaders. At most one metadata request is in flight. */
   #refreshMetadata(): void {
     if (this.#isRefreshing) return
     this.#isRefreshing = true
@@ -402,11 +404,11 @@ export class RecordReader {
     const startedAtMs = this.#options.runtime.clock.monotonicMs()
     // The first request can use the cache. Later requests follow a failure, so the cached leader may be
     // wrong.
-    const canUseCache = topics.every((topic) => this.#topics.has(topic))
+    const bypassesCache = topics.every((topic) => this.#topics.has(topic))
     this.#source
       .metadata({
         topics,
-        fresh: canUseCache,
+        fresh: bypassesCache,
         signal: this.#closeController.signal,
         timeoutMs: this.#options.fetchTimeoutMs,
       })
@@ -418,7 +420,8 @@ export class RecordReader {
           if (this.#closeController.signal.aborted) return
           if (!(error instanceof KafkaError)) throw error
           for (const partition of this.#partitions) {
-            if (this.#leaderOf(partition) === null) this.#failNow(partition, { error, sentAtMs: startedAtMs })
+            if (this.#leaderOf(partition) === null)
+              this.#failPartition(partition, { error, sentAtMs: startedAtMs })
           }
         },
       )
@@ -431,30 +434,30 @@ export class RecordReader {
 
   #updateTopicMetadata(name: string, topic: TopicMetadata | undefined, sentAtMs: number): void {
     if (topic !== undefined) this.#topics.set(name, topic)
-    if (topic !== undefined) this.#options.onTopic?.(topic)
+    if (topic !== undefined) this.#options.onTopicMetadata?.(topic)
     for (const partition of this.#partitions) {
       if (partition.topic !== name) continue
       const { topicId } = partition
-      const knownId = topic?.error === null ? topic.topicId : null
-      if (topicId !== null && knownId !== null && topicId !== knownId) {
-        this.#failNow(partition, { error: new TopicReplacedError(name), sentAtMs })
+      const currentTopicId = topic?.error === null ? topic.topicId : null
+      if (topicId !== null && currentTopicId !== null && topicId !== currentTopicId) {
+        this.#failPartition(partition, { error: new TopicReplacedError(name), sentAtMs })
       } else if (this.#leaderOf(partition) === null) {
         const error = topic?.error ?? new KafkaError('LEADER_NOT_AVAILABLE', 'The partition has no leader')
-        this.#failNow(partition, { error, sentAtMs })
+        this.#failPartition(partition, { error, sentAtMs })
       }
     }
   }
 
-  #failNow(
+  #failPartition(
     partition: PartitionReader,
     failure: { readonly error: KafkaError; readonly sentAtMs: number },
   ): void {
     const { seekCount } = partition
-    this.#fail({ partition, offset: partition.offset, seekCount }, failure)
+    this.#failFetch({ partition, offset: partition.offset, seekCount }, failure)
   }
 
   /** Calls `onChange` at `timeMs`, or earlier if a periodic metadata request is due. */
-  #scheduleChange(timeMs: number): void {
+  #scheduleWakeUp(timeMs: number): void {
     const { runtime, refreshIntervalMs = Number.POSITIVE_INFINITY } = this.#options
     this.#cancelTimer()
     const atMs = Math.min(timeMs, this.#refreshedAtMs + refreshIntervalMs)

@@ -7,7 +7,7 @@ import { type RunningCluster, startCluster, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import type { ClusterChange } from '#contract/changes'
 import { ConnectionId } from '#contract/values'
-import { PlanStore } from '../../store/plan-store.ts'
+import { StagedChangesStore } from '../../store/staged-changes-store.ts'
 import { connectionsIn, saveConnection } from '../../testing/connections-fixture.ts'
 import type { ActivityRecord } from '../cluster-access.ts'
 import { createChangesService } from './changes-service.ts'
@@ -22,7 +22,7 @@ const log: ActivityRecord[] = []
 
 const createService = () =>
   createChangesService(connections, {
-    plans: new PlanStore(dataDirectory, silentLogger),
+    plans: new StagedChangesStore(dataDirectory, silentLogger),
     nameOf: (id) => connections.nameOf(id),
     clock: systemRuntime.clock,
   })

@@ -14,7 +14,7 @@ import {
 } from '#contract/changes'
 import { AppError } from '#contract/errors'
 import type { ConnectionId } from '#contract/values'
-import type { PlanStore } from '../../store/plan-store.ts'
+import type { StagedChangesStore } from '../../store/staged-changes-store.ts'
 import { asAppErrors, type ClusterAccess, toAppError } from '../cluster-access.ts'
 import { watchValue } from '../watch.ts'
 import { createAcl, deleteAcl } from './acl-changes.ts'
@@ -62,7 +62,7 @@ type Changes = AppServices['changes']
 type ApplyInput = Parameters<Changes['apply']>[0]
 
 export interface ChangesOptions {
-  readonly plans: PlanStore
+  readonly plans: StagedChangesStore
   readonly nameOf: (connectionId: ConnectionId) => string
   readonly clock: Clock
 }

@@ -13,7 +13,7 @@ import {
 import { silentLogger } from '#broker/base/logger'
 import type { ChangeResult, ClusterChange } from '#contract/changes'
 import { ConnectionId } from '#contract/values'
-import { PlanStore } from '../../store/plan-store.ts'
+import { StagedChangesStore } from '../../store/staged-changes-store.ts'
 import { connectionsIn, PLAINTEXT, saveConnection } from '../../testing/connections-fixture.ts'
 import { createChangesService } from './changes-service.ts'
 
@@ -21,7 +21,7 @@ const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-schema-change
 const context = () => ({ signal: new AbortController().signal })
 const connections = connectionsIn(dataDirectory)
 const service = createChangesService(connections, {
-  plans: new PlanStore(dataDirectory, silentLogger),
+  plans: new StagedChangesStore(dataDirectory, silentLogger),
   nameOf: (id) => connections.nameOf(id),
   clock: systemRuntime.clock,
 })

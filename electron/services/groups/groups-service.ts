@@ -95,7 +95,7 @@ async function readSummaries(
   const committedOffsets = groupsWithOffsets
     .filter(({ group }) => group.kind !== 'share')
     .flatMap(({ offsets }) => offsets)
-  const endOf = await readEndOffsets(
+  const endOffsets = await readEndOffsets(
     client,
     committedOffsets.filter(({ offset }) => offset !== null),
     signal,
@@ -106,7 +106,7 @@ async function readSummaries(
     const { group, error } = groupWithOffsets
     const groupOffsets = groupWithOffsets.offsets.filter(({ offset }) => offset !== null)
     const lags = groupOffsets.map((groupOffset) =>
-      lagAt(group, groupOffset, endOf.get(partitionKey(groupOffset)) ?? null),
+      lagAt(group, groupOffset, endOffsets.get(partitionKey(groupOffset)) ?? null),
     )
     const assignedTopics = group.members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic))
     return [

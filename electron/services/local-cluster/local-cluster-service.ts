@@ -25,9 +25,9 @@ export function createLocalClusterService(
       watchValue(
         () => status(),
         (listener) => {
-          const stops = [host.onChange(listener), rolling.onChange(listener)]
+          const unsubscribers = [host.onChange(listener), rolling.onChange(listener)]
           return () => {
-            for (const stop of stops) stop()
+            for (const unsubscribe of unsubscribers) unsubscribe()
           }
         },
         signal,
@@ -68,8 +68,8 @@ export function createLocalClusterService(
       host.cluster?.cancelRemoval()
       return status()
     },
-    cutOff: async ({ groups }) => {
-      await host.cutOff(groups)
+    cutOff: async ({ groups: nodeGroups }) => {
+      await host.cutOff(nodeGroups)
       return status()
     },
     slowDisk: async ({ nodeId, latencyMs }) => {
@@ -111,7 +111,7 @@ export function createLocalClusterService(
   }
 }
 
-/** Ends when the cluster is replaced, because the line numbers of the new cluster start again. */
+/** Streams log lines. Stops when the cluster is replaced, because the new cluster resets the sequence numbers. */
 async function* readLogs(
   host: ClusterHost,
   nodeId: number | undefined,
@@ -125,7 +125,7 @@ async function* readLogs(
     yield toLogLine(line)
   }
   const replaced = new AbortController()
-  const stop = host.onChange(() => {
+  const unsubscribe = host.onChange(() => {
     if (host.cluster !== cluster) replaced.abort()
   })
   try {
@@ -135,7 +135,7 @@ async function* readLogs(
       yield toLogLine(line)
     }
   } finally {
-    stop()
+    unsubscribe()
   }
 }
 

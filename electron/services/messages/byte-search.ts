@@ -3,8 +3,8 @@
 /** Returns the position of the first match, or -1. */
 export type ByteSearch = (bytes: Buffer) => number
 
-/** Bytes that are converted to text at a time. */
-const SEARCH_PIECE_BYTES = 16 * 1024
+/** Size of the chunks that are converted to text for a search. */
+const SEARCH_CHUNK_BYTES = 16 * 1024
 
 export function compileByteSearch(text: string, isCaseSensitive: boolean): ByteSearch {
   const lowerCase = text.toLowerCase()
@@ -14,17 +14,17 @@ export function compileByteSearch(text: string, isCaseSensitive: boolean): ByteS
   }
   if (Buffer.byteLength(text) !== text.length) {
     return (bytes) => {
-      const all = bytes.toString('utf8').toLowerCase()
-      const index = all.indexOf(lowerCase)
-      return index < 0 ? index : Buffer.byteLength(all.slice(0, index))
+      const haystack = bytes.toString('utf8').toLowerCase()
+      const index = haystack.indexOf(lowerCase)
+      return index < 0 ? index : Buffer.byteLength(haystack.slice(0, index))
     }
   }
   // In UTF-8, the bytes of ASCII letters are not part of other characters, so each byte can be read as one character.
-  // Converting short pieces is about five times as fast as converting all bytes to lower case.
+  // Converting short chunks is about five times as fast as converting all bytes to lower case.
   const pattern = new RegExp(text.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`), 'i')
   return (bytes) => {
-    for (let start = 0; start < bytes.length; start += SEARCH_PIECE_BYTES) {
-      const end = Math.min(bytes.length, start + SEARCH_PIECE_BYTES + text.length - 1)
+    for (let start = 0; start < bytes.length; start += SEARCH_CHUNK_BYTES) {
+      const end = Math.min(bytes.length, start + SEARCH_CHUNK_BYTES + text.length - 1)
       const index = bytes.toString('latin1', start, end).search(pattern)
       if (index >= 0) return start + index
     }

@@ -22,20 +22,23 @@ export class DecodedRecord extends RecordView {
   readonly #formats: PayloadFormats
   readonly #schemas: Schemas | null
   /** True if payloads without a schema are shown as plain UTF-8. */
-  readonly #isText: boolean
-  #parts: Readonly<Record<PayloadPart, DecodablePart | null>> = NO_PARTS
-  #texts: Partial<Record<PayloadPart, SchemaText>> = {}
+  readonly #usesUtf8Formats: boolean
+  #decodableParts: Readonly<Record<PayloadPart, DecodablePart | null>> = NO_PARTS
+  #decodedTexts: Partial<Record<PayloadPart, SchemaText>> = {}
 
   constructor(formats: PayloadFormats = AUTOMATIC_FORMATS, schemas: Schemas | null = null) {
     super()
     this.#formats = formats
     this.#schemas = schemas
-    this.#isText = isUtf8(formats.key) && isUtf8(formats.value)
+    this.#usesUtf8Formats = isUtf8(formats.key) && isUtf8(formats.value)
   }
 
-  /** Selects a record. Returns the id of a schema that must be loaded before the record can be decoded, or null. */
+  /**
+   * Makes `record` the current record. Returns the id of a schema that must be loaded before the record can be decoded,
+   * or null.
+   */
   open(record: RecordView): SchemaKey | null {
-    this.#parts = NO_PARTS
+    this.#decodableParts = NO_PARTS
     const schemas = this.#schemas
     if (schemas === null) return null
     const key = this.#formats.key === 'auto' ? findSchemaPayload(record, 'key') : null
@@ -45,8 +48,8 @@ export class DecodedRecord extends RecordView {
     const valueDecoder = value === null ? null : schemas.find(value.key)
     if (key !== null && keyDecoder === undefined) return key.key
     if (value !== null && valueDecoder === undefined) return value.key
-    this.#texts = {}
-    this.#parts = {
+    this.#decodedTexts = {}
+    this.#decodableParts = {
       key: key && keyDecoder ? { payload: key, decoder: keyDecoder } : null,
       value: value && valueDecoder ? { payload: value, decoder: valueDecoder } : null,
     }
@@ -54,28 +57,28 @@ export class DecodedRecord extends RecordView {
   }
 
   /** Returns the current record with decoded payloads, or `record` itself if it needs no decoding. */
-  show(record: RecordView): RecordView {
-    if (this.#isText && this.#parts === NO_PARTS) return record
+  decodedView(record: RecordView): RecordView {
+    if (this.#usesUtf8Formats && this.#decodableParts === NO_PARTS) return record
     this.copyFrom(record)
     return this
   }
 
-  partOf(part: PayloadPart): DecodablePart | null {
-    return this.#parts[part]
+  decodablePart(part: PayloadPart): DecodablePart | null {
+    return this.#decodableParts[part]
   }
 
-  /** Returns the decoded payload of the opened record, or null if it has no schema. */
+  /** Returns the decoded payload of the current record, or null if it has no schema. */
   readonly textOf = (part: PayloadPart): SchemaText | null => {
-    const decodable = this.#parts[part]
+    const decodable = this.#decodableParts[part]
     if (decodable === null) return null
-    const text = this.#texts[part] ?? decodeWithSchema(decodable.payload, decodable.decoder)
-    this.#texts[part] = text
+    const text = this.#decodedTexts[part] ?? decodeWithSchema(decodable.payload, decodable.decoder)
+    this.#decodedTexts[part] = text
     return text
   }
 
   /** Returns false if no record in a decompressed batch needs decoding, so that filters can search the raw bytes. */
-  canDiffer(bytes: Buffer): boolean {
-    return !this.#isText || (this.#schemas !== null && hasSchemaPayloads(bytes))
+  mayNeedDecoding(bytes: Buffer): boolean {
+    return !this.#usesUtf8Formats || (this.#schemas !== null && hasSchemaPayloads(bytes))
   }
 
   override key(): Buffer | null {

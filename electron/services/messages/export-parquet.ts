@@ -12,7 +12,7 @@ import { type ExportOptions, type ExportProgress, exportRecords } from './export
 /** Maximum size of a record in the temporary file. DuckDB allocates a multiple of it. */
 const MAX_RECORD_BYTES = 128 * 1024 * 1024
 
-const LIMITS = { threads: '1', memory_limit: '1GB' } as const
+const DUCKDB_LIMITS = { threads: '1', memory_limit: '1GB' } as const
 
 /**
  * All payloads are stored as text, without changes. Binary payloads are stored as base64. The headers are a JSON list.
@@ -24,19 +24,19 @@ const COLUMNS =
 export async function* exportParquet(options: Omit<ExportOptions, 'format'>): AsyncGenerator<ExportProgress> {
   const { filePath } = options
   if (existsSync(filePath)) throw new AppError('invalid-input', `${filePath} exists already.`)
-  const duckdb = await loadDatabase()
-  const temporary = `${filePath}.records`
+  const duckdb = await loadDuckDb()
+  const temporaryPath = `${filePath}.records`
   try {
-    yield* exportRecords({ ...options, filePath: temporary, format: 'columns' })
+    yield* exportRecords({ ...options, filePath: temporaryPath, format: 'columns' })
   } finally {
-    // After an error, the temporary file does not exist. After a stop, it contains the records that were read
-    // before.
-    if (existsSync(temporary)) await convert(duckdb, temporary, filePath)
+    // After an error, the temporary file does not exist. If the user stops the export, the file contains the records
+    // read so far.
+    if (existsSync(temporaryPath)) await convert(duckdb, temporaryPath, filePath)
   }
 }
 
-/** Load DuckDB before reading the records. Without DuckDB, the export cannot finish. */
-async function loadDatabase(): Promise<typeof DuckDB> {
+/** Call this before reading records, so that the export fails early if DuckDB is missing. */
+async function loadDuckDb(): Promise<typeof DuckDB> {
   try {
     return await import('@duckdb/node-api')
   } catch (cause) {
@@ -50,12 +50,12 @@ async function loadDatabase(): Promise<typeof DuckDB> {
 
 async function convert({ DuckDBInstance }: typeof DuckDB, source: string, target: string): Promise<void> {
   try {
-    const instance = await DuckDBInstance.create(':memory:', LIMITS)
+    const instance = await DuckDBInstance.create(':memory:', DUCKDB_LIMITS)
     const connection = await instance.connect()
     try {
-      const read = `read_json(${quote(source)}, format='newline_delimited', columns=${COLUMNS}, maximum_object_size=${MAX_RECORD_BYTES})`
+      const readSql = `read_json(${quote(source)}, format='newline_delimited', columns=${COLUMNS}, maximum_object_size=${MAX_RECORD_BYTES})`
       await connection.run(
-        `COPY (SELECT * FROM ${read}) TO ${quote(target)} (FORMAT parquet, COMPRESSION zstd)`,
+        `COPY (SELECT * FROM ${readSql}) TO ${quote(target)} (FORMAT parquet, COMPRESSION zstd)`,
       )
     } finally {
       connection.closeSync()

@@ -24,8 +24,8 @@ const client: ExportOptions['client'] = {
     }) as never, // safe: a scan uses only these members
   admin: {
     listGroupOffsets: async () => [],
-    listOffsets: async (wanted) =>
-      wanted.map(({ topic, partition, timestampMs }) => ({
+    listOffsets: async (queries) =>
+      queries.map(({ topic, partition, timestampMs }) => ({
         topic,
         partition,
         offset: timestampMs === -2 ? 0 : COUNT,
@@ -67,7 +67,7 @@ const input: ScanInput = {
   isolation: 'readCommitted',
 }
 
-async function run(name: string, format: ExportOptions['format'], change: Partial<ExportOptions> = {}) {
+async function run(name: string, format: ExportOptions['format'], overrides: Partial<ExportOptions> = {}) {
   const filePath = path.join(folder, name)
   let last: ExportProgress | undefined
   const { signal } = new AbortController()
@@ -78,7 +78,7 @@ async function run(name: string, format: ExportOptions['format'], change: Partia
     signal,
     format,
     filePath,
-    ...change,
+    ...overrides,
   }))
     last = progress
   return { text: fs.readFileSync(filePath, 'utf8'), last }
@@ -131,7 +131,7 @@ describe('an export', () => {
     expect(Array.isArray(JSON.parse(fs.readFileSync(filePath, 'utf8')))).toBe(true)
   })
 
-  it.skipIf(!fs.existsSync('/dev/full'))('names a full disk, and removes the incomplete file', async () => {
+  it.skipIf(!fs.existsSync('/dev/full'))('reports a full disk, and removes the incomplete file', async () => {
     const filePath = path.join(folder, 'full.ndjson')
     const create = async () => {
       fs.writeFileSync(filePath, '')

@@ -38,7 +38,7 @@ export async function* exportRecords(options: ExportOptions): AsyncGenerator<Exp
   const file = await create(filePath).catch((error: unknown) => Promise.reject(fileError(error, filePath)))
   const input = { ...options.input, limit: NO_LIMIT, readLimit: null }
   const writer = new RecordWriter(file, format)
-  let isKept = false
+  let keepsFile = false
   try {
     await writer.begin()
     for await (const event of scan({ ...options, input, toRow: exportRowOf })) {
@@ -57,18 +57,18 @@ export async function* exportRecords(options: ExportOptions): AsyncGenerator<Exp
       }
     }
     await writer.end()
-    isKept = true
+    keepsFile = true
   } catch (error) {
     throw fileError(error, filePath)
   } finally {
-    // The caller has stopped the export. The records so far are a valid file.
-    if (!isKept && options.signal.aborted)
-      isKept = await writer.end().then(
+    // The caller has stopped the export. Finish the file, so that it is valid.
+    if (!keepsFile && options.signal.aborted)
+      keepsFile = await writer.end().then(
         () => true,
         () => false,
       )
     await file.close()
-    if (!isKept) await rm(filePath, { force: true })
+    if (!keepsFile) await rm(filePath, { force: true })
   }
 }
 
@@ -115,7 +115,7 @@ class RecordWriter {
   }
 }
 
-const REASONS: Readonly<Record<string, string>> = {
+const FILE_ERROR_MESSAGES: Readonly<Record<string, string>> = {
   ENOSPC: 'The disk is full. The incomplete file was removed.',
   EDQUOT: 'The disk quota is used up. The incomplete file was removed.',
   EEXIST: 'The file exists already.',
@@ -126,10 +126,10 @@ const REASONS: Readonly<Record<string, string>> = {
   EROFS: 'The file system is read-only.',
 }
 
-/** Describes the common errors of the file system in a sentence. Returns other errors unchanged. */
+/** Converts common file system errors to an AppError. Returns other errors unchanged. */
 function fileError(error: unknown, filePath: string): unknown {
   const code: unknown = typeof error === 'object' && error !== null ? Reflect.get(error, 'code') : undefined
-  const reason = typeof code === 'string' ? REASONS[code] : undefined
+  const reason = typeof code === 'string' ? FILE_ERROR_MESSAGES[code] : undefined
   return reason === undefined
     ? error
     : new AppError('invalid-input', `${filePath} cannot be written. ${reason}`, { cause: error })

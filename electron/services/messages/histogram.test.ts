@@ -22,8 +22,8 @@ function topicWith(partitions: readonly (readonly number[])[]): PlanSource {
       }) as never, // safe: the histogram uses only these members
     admin: {
       listGroupOffsets: async () => [],
-      listOffsets: async (wanted) =>
-        wanted.map(({ topic, partition, timestampMs }) => {
+      listOffsets: async (queries) =>
+        queries.map(({ topic, partition, timestampMs }) => {
           const times = partitions[partition] ?? []
           const newest = Math.max(...times)
           const found =
@@ -45,28 +45,28 @@ const INPUT: RangeInput & { bucketCount: number } = {
   bucketCount: 10,
 }
 
-const estimate = (partitions: readonly (readonly number[])[], change: Partial<RangeInput> = {}) =>
+const estimate = (partitions: readonly (readonly number[])[], overrides: Partial<RangeInput> = {}) =>
   estimateHistogram(
     topicWith(partitions),
-    { ...INPUT, ...change },
+    { ...INPUT, ...overrides },
     {
       signal: new AbortController().signal,
       clock: new ManualClock(),
     },
   )
 
-const every = (stepMs: number, count: number, startMs = 1_000) =>
+const timestampsEvery = (stepMs: number, count: number, startMs = 1_000) =>
   Array.from({ length: count }, (_, index) => startMs + index * stepMs)
 
 describe('the histogram of a topic', () => {
   it('counts the records of all partitions in each bar', async () => {
-    const found = await estimate([every(10, 100), every(20, 50)])
+    const found = await estimate([timestampsEvery(10, 100), timestampsEvery(20, 50)])
     expect(found).toMatchObject({ fromMs: 1_000, toMs: 1_991, recordCount: 150 })
     expect(found.counts).toEqual([15, 15, 15, 15, 15, 15, 15, 15, 15, 15])
   })
 
   it('includes only records in the requested time range', async () => {
-    const found = await estimate([every(10, 100)], {
+    const found = await estimate([timestampsEvery(10, 100)], {
       from: { type: 'timestamp', timestampMs: 1_500 },
       to: { type: 'timestamp', timestampMs: 1_600 },
     })
@@ -80,13 +80,13 @@ describe('the histogram of a topic', () => {
   })
 
   it('shortens the time range if the records fill a small part of the bars', async () => {
-    const found = await estimate([every(10, 1_000)], { from: { type: 'offset', offset: 990 } })
+    const found = await estimate([timestampsEvery(10, 1_000)], { from: { type: 'offset', offset: 990 } })
     expect(found.recordCount).toBe(10)
     expect(found.counts.filter((count) => count > 0).length).toBeGreaterThan(5)
   })
 
-  it('estimates the records of many partitions from some of the partitions', async () => {
-    const found = await estimate(Array.from({ length: 100 }, () => every(10, 100)))
+  it('extrapolates from a sample if the topic has many partitions', async () => {
+    const found = await estimate(Array.from({ length: 100 }, () => timestampsEvery(10, 100)))
     expect(found.recordCount).toBe(10_000)
     expect(found.counts.reduce((sum, count) => sum + count, 0)).toBe(10_000)
   })

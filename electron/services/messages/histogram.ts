@@ -46,12 +46,12 @@ export async function estimateHistogram(
   if (recordCount === 0) return { fromMs: 0, toMs: 0, counts: [], recordCount, missingPartitions }
   const lookup = { source, input, signal, ranges: sampleOf(nonEmptyRanges) }
   let span = await timeSpan(lookup, clock.nowMs())
-  let counts = await countsOf(lookup, bucketBoundaries(span, input.bucketCount))
+  let counts = await countPerBucket(lookup, bucketBoundaries(span, input.bucketCount))
   for (let round = 1; round < MAX_ROUNDS; round += 1) {
-    const closer = narrowSpan(span, counts)
-    if (closer === null) break
-    span = closer
-    counts = await countsOf(lookup, bucketBoundaries(span, input.bucketCount))
+    const narrowedSpan = narrowSpan(span, counts)
+    if (narrowedSpan === null) break
+    span = narrowedSpan
+    counts = await countPerBucket(lookup, bucketBoundaries(span, input.bucketCount))
   }
   const sampledCount = counts.reduce((sum, count) => sum + count, 0)
   const factor = recordCount / Math.max(1, sampledCount)
@@ -81,17 +81,21 @@ interface TimeSpan {
 
 /** Returns the time of the first and of the last record. Both are clamped to the requested range. */
 async function timeSpan(lookup: Lookup, nowMs: number): Promise<TimeSpan> {
-  const [firsts, lasts] = await Promise.all([timestampsAt(lookup, 0), timestampsAt(lookup, MAX_TIMESTAMP)])
+  const [firstTimestamps, lastTimestamps] = await Promise.all([
+    timestampsAt(lookup, 0),
+    timestampsAt(lookup, MAX_TIMESTAMP),
+  ])
   const { from, to } = lookup.input
-  const first = firsts.length === 0 ? nowMs : Math.min(...firsts)
-  const last = lasts.length === 0 ? nowMs : Math.max(...lasts)
+  const first = firstTimestamps.length === 0 ? nowMs : Math.min(...firstTimestamps)
+  const last = lastTimestamps.length === 0 ? nowMs : Math.max(...lastTimestamps)
   const fromMs = from.type === 'timestamp' ? Math.max(first, Number(from.timestampMs)) : first
   const toMs = to.type === 'timestamp' ? Math.min(last + 1, Number(to.timestampMs)) : last + 1
   return { fromMs, toMs: Math.max(toMs, fromMs + 1) }
 }
 
 /**
- * Returns the timestamps from the leaders. Omits partitions without such a record, and partitions whose leader fails.
+ * Returns the timestamp of the record that ListOffsets finds in each partition. Omits partitions without such a record,
+ * and partitions whose leader fails.
  */
 async function timestampsAt(lookup: Lookup, timestampMs: number): Promise<readonly number[]> {
   const rows = await offsetsAt(lookup, timestampMs)
@@ -112,13 +116,13 @@ function bucketBoundaries({ fromMs, toMs }: TimeSpan, bucketCount: number): read
 }
 
 /** Returns the number of records between the boundaries for all partitions of the lookup. */
-async function countsOf(lookup: Lookup, borders: readonly number[]): Promise<readonly number[]> {
+async function countPerBucket(lookup: Lookup, boundaries: readonly number[]): Promise<readonly number[]> {
   const { ranges } = lookup
   const offsets: (readonly number[])[] = []
-  for (let at = 0; at < borders.length; at += MAX_PARALLEL_LOOKUPS) {
-    const part = borders.slice(at, at + MAX_PARALLEL_LOOKUPS)
-    const found = await Promise.all(part.map((border) => offsetsAt(lookup, border)))
-    for (const rows of found) {
+  for (let at = 0; at < boundaries.length; at += MAX_PARALLEL_LOOKUPS) {
+    const chunk = boundaries.slice(at, at + MAX_PARALLEL_LOOKUPS)
+    const responses = await Promise.all(chunk.map((boundary) => offsetsAt(lookup, boundary)))
+    for (const rows of responses) {
       offsets.push(ranges.map(({ from, to }, index) => clamp(rows[index]?.offset ?? -1, from, to)))
     }
   }
@@ -129,12 +133,12 @@ async function countsOf(lookup: Lookup, borders: readonly number[]): Promise<rea
   )
 }
 
-/** -1 if all records are older */
+/** Limits an offset to the range. The offset -1 means that all records are older, so it maps to `to`. */
 function clamp(offset: number, from: number, to: number): number {
   return offset < 0 ? to : Math.min(to, Math.max(from, offset))
 }
 
-/** Returns the time range of the bars with records if they are a small part of all bars, and null otherwise. */
+/** Trims empty bars from both ends of the span. Returns null if the records already fill enough of it. */
 function narrowSpan({ fromMs, toMs }: TimeSpan, counts: readonly number[]): TimeSpan | null {
   const first = counts.findIndex((count) => count > 0)
   const last = counts.findLastIndex((count) => count > 0)

@@ -68,17 +68,17 @@ describe('jsonFields', () => {
   })
 
   it('accepts the same objects as JSON.parse, even after a character was changed', () => {
-    const change = fc.record({
+    const mutations = fc.record({
       at: fc.nat(),
       character: fc.constantFrom(...'{}[]",:\\0189.eE+-tfn u\n'.split('')),
     })
     fc.assert(
-      fc.property(fc.dictionary(fc.string(), fc.jsonValue()), fc.option(change), (value, changed) => {
+      fc.property(fc.dictionary(fc.string(), fc.jsonValue()), fc.option(mutations), (value, mutation) => {
         const text = JSON.stringify(value)
-        const at = changed === null ? 0 : changed.at % text.length
-        const tested =
-          changed === null ? text : `${text.slice(0, at)}${changed.character}${text.slice(at + 1)}`
-        expect(fieldsOf(tested) !== null).toBe(isJsonObject(tested))
+        const at = mutation === null ? 0 : mutation.at % text.length
+        const mutatedText =
+          mutation === null ? text : `${text.slice(0, at)}${mutation.character}${text.slice(at + 1)}`
+        expect(fieldsOf(mutatedText) !== null).toBe(isJsonObject(mutatedText))
       }),
       { seed: 1, numRuns: runCount(2_000) },
     )

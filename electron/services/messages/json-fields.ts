@@ -1,5 +1,5 @@
 /**
- * Reads single fields of a JSON object from its bytes. The other fields are only validated, which takes a fraction of
+ * Reads selected fields of a JSON object from its bytes. The other fields are only validated, which takes a fraction of
  * the time of `JSON.parse`. Accepts exactly the texts that `JSON.parse` accepts, up to a maximum depth.
  */
 
@@ -51,14 +51,14 @@ export function jsonFields(range: ByteRange, names: readonly Buffer[]): string |
   if (start >= end || bytes[start] !== OPEN_OBJECT) return null
   let fields = ''
   const objectEnd = endOfObject(range, start, 1, (keyStart, keyEnd, valueEnd) => {
-    if (!isWanted({ bytes, start: keyStart + 1, end: keyEnd - 1 }, names)) return
+    if (!isSelectedKey({ bytes, start: keyStart + 1, end: keyEnd - 1 }, names)) return
     fields += `${fields === '' ? '' : ','}${bytes.toString('utf8', keyStart, valueEnd)}`
   })
   return objectEnd !== INVALID && skipSpace(range, objectEnd) === end ? `{${fields}}` : null
 }
 
 /** A key with an escape can decode to any name, so its field is kept. */
-function isWanted({ bytes, start, end }: ByteRange, names: readonly Buffer[]): boolean {
+function isSelectedKey({ bytes, start, end }: ByteRange, names: readonly Buffer[]): boolean {
   for (const name of names) {
     let index = name.length === end - start ? 0 : name.length + 1
     while (index < name.length && name[index] === bytes[start + index]) index += 1

@@ -81,9 +81,9 @@ it('a live tail starts with the newest records of all partitions, sorted by time
   expect(times).toEqual([...times].sort((a, b) => Number(a) - Number(b)))
 })
 
-it('a live tail reads only new records of a partition that had no leader at its start', async () => {
-  const late = { timestamps: [0, 10, 20], leaderId: -1 }
-  const source = clientOn([{ timestamps: [5] }, late])
+it('a live tail reads only new records from a partition that initially had no leader', async () => {
+  const leaderlessPartition = { timestamps: [0, 10, 20], leaderId: -1 }
+  const source = clientOn([{ timestamps: [5] }, leaderlessPartition])
   const fetchBatches: typeof source.fetchBatches = async (query) => {
     await nextTurn() // an empty response also takes time
     return source.fetchBatches(query)
@@ -104,8 +104,8 @@ it('a live tail reads only new records of a partition that had no leader at its 
   })()
   for (let turn = 0; turn < 2_000; turn += 1) {
     if (turn === 200) {
-      late.leaderId = 1
-      late.timestamps.push(clock.nowMs(), clock.nowMs())
+      leaderlessPartition.leaderId = 1
+      leaderlessPartition.timestamps.push(clock.nowMs(), clock.nowMs())
     }
     await nextTurn()
     clock.advance(10)

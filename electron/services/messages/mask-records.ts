@@ -1,4 +1,7 @@
-/** Masks records before they leave the reader thread. Binary payloads are hidden completely, because no rule can read them. */
+/**
+ * Masks records before they leave the reader thread. Binary payloads are hidden completely, because masking rules apply
+ * only to text.
+ */
 import type { Payload, PayloadPreview, RecordDetail, RecordPreview } from '#contract/messages'
 import { MASK, type Masker } from '../masker.ts'
 import { type ExportRow, isExportRow } from './export-row.ts'
@@ -9,7 +12,7 @@ export function maskRow(row: RecordPreview, masker: Masker): RecordPreview | Exp
   if (!isExportRow(row)) return masked
   const headers = row.headers.map(({ key, value }) => ({
     key,
-    value: masker.hidesField(key) ? HIDDEN : maskPreview(value, masker),
+    value: masker.hidesField(key) ? HIDDEN_PAYLOAD : maskPreview(value, masker),
   }))
   return { ...masked, headers }
 }
@@ -21,7 +24,9 @@ export function maskDetail(record: RecordDetail, masker: Masker): RecordDetail {
     value: maskPayload(record.value, masker),
     headers: record.headers.map(({ key, value }) => ({
       key,
-      value: masker.hidesField(key) ? withBytes({ ...value, ...HIDDEN }) : maskPayload(value, masker),
+      value: masker.hidesField(key)
+        ? withBytesFromText({ ...value, ...HIDDEN_PAYLOAD })
+        : maskPayload(value, masker),
     })),
   }
 }
@@ -29,14 +34,14 @@ export function maskDetail(record: RecordDetail, masker: Masker): RecordDetail {
 /** Also replaces the bytes, because the UI can show and save them. */
 export function maskPayload(payload: Payload, masker: Masker): Payload {
   if (payload.kind === 'null') return payload
-  if (payload.text === null) return withBytes({ ...payload, ...HIDDEN, isPartial: false })
+  if (payload.text === null) return withBytesFromText({ ...payload, ...HIDDEN_PAYLOAD, isPartial: false })
   const text = maskText(payload.text, masker, payload.isPartial)
-  return text === payload.text ? payload : withBytes({ ...payload, text })
+  return text === payload.text ? payload : withBytesFromText({ ...payload, text })
 }
 
-const HIDDEN = { kind: 'text', text: MASK } as const
+const HIDDEN_PAYLOAD = { kind: 'text', text: MASK } as const
 
-function withBytes(payload: Payload & { readonly text: string }): Payload {
+function withBytesFromText(payload: Payload & { readonly text: string }): Payload {
   const bytes = Buffer.from(payload.text)
   return {
     ...payload,
@@ -48,15 +53,15 @@ function withBytes(payload: Payload & { readonly text: string }): Payload {
 function maskPreview<
   Preview extends Pick<PayloadPreview, 'kind' | 'text'> & { readonly isTruncated?: boolean },
 >(preview: Preview, masker: Masker): Preview {
-  if (preview.kind === 'binary') return { ...preview, ...HIDDEN }
+  if (preview.kind === 'binary') return { ...preview, ...HIDDEN_PAYLOAD }
   return { ...preview, text: maskText(preview.text, masker, preview.isTruncated) }
 }
 
-/** Patterns cannot match a truncated value, so up to this many trailing characters are removed. */
-const CUT_VALUE_CHARACTERS = 256
+/** A masking pattern can miss a value that is cut off, so up to this many trailing characters are removed. */
+const MAX_TRIMMED_CHARACTERS = 256
 
 function maskText(text: string, masker: Masker, isTruncated = false): string {
   const masked = masker.mask(text)
   if (!isTruncated) return masked
-  return masked.slice(0, Math.max(masked.lastIndexOf('"') + 1, masked.length - CUT_VALUE_CHARACTERS))
+  return masked.slice(0, Math.max(masked.lastIndexOf('"') + 1, masked.length - MAX_TRIMMED_CHARACTERS))
 }

@@ -12,9 +12,13 @@ import { startExport } from './start-export.ts'
 
 export function createMessagesService(
   access: ClusterAccess,
-  parts: { readonly records: RecordsService; readonly clock: Clock; readonly jobs: Pick<JobRunner, 'start'> },
+  dependencies: {
+    readonly records: RecordsService
+    readonly clock: Clock
+    readonly jobs: Pick<JobRunner, 'start'>
+  },
 ): AppServices['messages'] {
-  const { records, clock } = parts
+  const { records, clock } = dependencies
   return {
     scan: (input, context) => records.scan({ ...access.address(input.connectionId), input }, context),
     get: async ({ connectionId, formats = AUTOMATIC_FORMATS, ...address }, context) =>
@@ -22,7 +26,7 @@ export function createMessagesService(
     readValue: ({ connectionId, formats = AUTOMATIC_FORMATS, ...address }, context) =>
       records.readValue({ ...access.address(connectionId), address, formats }, context),
     export: async (input) =>
-      startExport(input, { ...parts, address: access.address(input.scan.connectionId) }),
+      startExport(input, { ...dependencies, address: access.address(input.scan.connectionId) }),
     histogram: (input, { signal }) =>
       asAppErrors(`Reading the offsets of ${input.topic}`, () =>
         estimateHistogram(access.client(input.connectionId), input, { signal, clock }),

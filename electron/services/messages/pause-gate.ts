@@ -8,7 +8,7 @@ export class PauseGate {
     return this.#resumed !== null
   }
 
-  set(isPaused: boolean): void {
+  setPaused(isPaused: boolean): void {
     if (isPaused) this.#resumed ??= deferred()
     else {
       this.#resumed?.resolve()
@@ -19,7 +19,7 @@ export class PauseGate {
   /** Resolves when the task is not paused, or when `signal` aborts. */
   async whenResumed(signal: AbortSignal): Promise<void> {
     if (this.#resumed === null || signal.aborted) return
-    const onAbort = () => this.set(false)
+    const onAbort = () => this.setPaused(false)
     signal.addEventListener('abort', onAbort, { once: true })
     await this.#resumed.promise
     signal.removeEventListener('abort', onAbort)

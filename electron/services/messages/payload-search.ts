@@ -13,15 +13,15 @@ import { DecodedRecord } from './decoded-record.ts'
 export type PayloadSearch = (record: RecordView, part: PayloadPart) => boolean
 
 export function compilePayloadSearch(text: string, isCaseSensitive: boolean): PayloadSearch {
-  const piece = searchablePiece(text, isCaseSensitive)
-  const bytes = piece.replace(ESCAPE_END, '')
-  if (bytes === '' || mayMatchGeneratedText(piece)) return () => true
-  const search = compileByteSearch(bytes, isCaseSensitive)
-  const isInNames = compileNameSearch(piece)
+  const run = longestLiteralRun(text, isCaseSensitive)
+  const needle = run.replace(PARTIAL_ESCAPE, '')
+  if (needle === '' || mayMatchGeneratedText(run)) return () => true
+  const search = compileByteSearch(needle, isCaseSensitive)
+  const isInSchemaNames = compileNameSearch(run)
   return (record, part) => {
-    const decodable = record instanceof DecodedRecord ? record.partOf(part) : null
+    const decodable = record instanceof DecodedRecord ? record.decodablePart(part) : null
     if (decodable === null || 'reason' in decodable.decoder) return true
-    return isInNames(decodable.decoder.codec) || search(decodable.payload.shownBytes) >= 0
+    return isInSchemaNames(decodable.decoder.codec) || search(decodable.payload.shownBytes) >= 0
   }
 }
 
@@ -30,26 +30,29 @@ export function compilePayloadSearch(text: string, isCaseSensitive: boolean): Pa
  * payloads. A case-insensitive search also excludes `i` and `k`, which are the lower-case forms of two non-ASCII
  * letters.
  */
-function searchablePiece(text: string, isCaseSensitive: boolean): string {
-  const pieces = text.split(isCaseSensitive ? /[^ !#-[\]-~]/ : /[^ !#-[\]-~]|[ik]/i)
-  return pieces.reduce((longest, piece) => (piece.length > longest.length ? piece : longest), '')
+function longestLiteralRun(text: string, isCaseSensitive: boolean): string {
+  const runs = text.split(isCaseSensitive ? /[^ !#-[\]-~]/ : /[^ !#-[\]-~]|[ik]/i)
+  return runs.reduce((longest, run) => (run.length > longest.length ? run : longest), '')
 }
 
 /**
  * A search term can begin inside a JSON escape sequence, such as `\n` or `\u001f`. These characters are not in the
  * payload.
  */
-const ESCAPE_END = /^(?:[bfnrt]|u?0{0,2}[01]?[\da-f]?)/i
+const PARTIAL_ESCAPE = /^(?:[bfnrt]|u?0{0,2}[01]?[\da-f]?)/i
 
 /** Parts of literals, numbers, dates and durations in the decoded text. */
-const WORDS = ['true', 'false', 'null', 'nan', 'infinity', 'dt', 'e', 'm', 'p', 's', 'z']
+const GENERATED_WORDS = ['true', 'false', 'null', 'nan', 'infinity', 'dt', 'e', 'm', 'p', 's', 'z']
 
 /** Returns true if the search term could match text that the decoder generates, such as a number or a date. */
 function mayMatchGeneratedText(text: string): boolean {
   const words = text.toLowerCase().match(/[a-z]+/g) ?? []
   return (
     /^[\w+,.:[\]{}-]*$/.test(text) &&
-    words.every((word) => /^[a-f]+$/.test(word) || WORDS.some((known) => known.includes(word))) // a to f: UUIDs
+    words.every(
+      (word) =>
+        /^[a-f]+$/.test(word) || GENERATED_WORDS.some((generatedWord) => generatedWord.includes(word)),
+    ) // a to f: UUIDs
   )
 }
 
@@ -58,8 +61,8 @@ function compileNameSearch(text: string): (codec: SchemaCodec) => boolean {
   const resultsByCodec = new WeakMap<SchemaCodec, boolean>()
   const lowerCase = text.toLowerCase()
   return (codec) => {
-    const isKnown = resultsByCodec.get(codec)
-    if (isKnown !== undefined) return isKnown
+    const cachedResult = resultsByCodec.get(codec)
+    if (cachedResult !== undefined) return cachedResult
     const isFound =
       codec.names()?.some((name) => JSON.stringify(name).toLowerCase().includes(lowerCase)) ?? true
     resultsByCodec.set(codec, isFound)

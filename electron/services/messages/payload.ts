@@ -100,7 +100,7 @@ export function startOfValue(bytes: Buffer, format: PayloadFormat): Payload {
 }
 
 /** Splits a payload into chunks that are small enough not to block the UI. */
-export function* partsOf({ kind, text, base64, undecodedReason }: Payload): Generator<ValuePart> {
+export function* splitPayload({ kind, text, base64, undecodedReason }: Payload): Generator<ValuePart> {
   const allBase64 = base64 ?? ''
   const base64Characters = (VALUE_PART_BYTES / 3) * 4
   const partCount = Math.max(

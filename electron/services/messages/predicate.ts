@@ -13,7 +13,7 @@ import type { RecordTest } from './record-filter.ts'
  * A failed dynamic import returns an error object of this process. A condition could use this object to escape the
  * sandbox.
  */
-const FORBIDDEN = /\bimport\b/
+const IMPORT_KEYWORD = /\bimport\b/
 
 /**
  * Compiles an expression such as `value.total > 100`, or statements with a `return`. `value` is the parsed JSON, or the
@@ -21,14 +21,14 @@ const FORBIDDEN = /\bimport\b/
  * @throws AppError invalid-input with the reason if the condition is not valid JavaScript.
  */
 export function compilePredicate(source: string): RecordTest {
-  if (FORBIDDEN.test(source)) throw new AppError('invalid-input', 'A condition cannot use import.')
+  if (IMPORT_KEYWORD.test(source)) throw new AppError('invalid-input', 'A condition cannot use import.')
   const context = vm.createContext(Object.create(null), { codeGeneration: { strings: false, wasm: false } })
   const test = compile(source, context)
   const usedParts: UsedParts = {
-    hasKey: /\bkey\b/.test(source),
-    hasValue: /\bvalue\b/.test(source),
-    hasHeaders: /\bheaders\b/.test(source),
-    fields: fieldsOf(source),
+    usesKey: /\bkey\b/.test(source),
+    usesValue: /\bvalue\b/.test(source),
+    usesHeaders: /\bheaders\b/.test(source),
+    fields: usedFieldsOf(source),
   }
   return {
     canMatch: () => true,
@@ -40,7 +40,7 @@ export function compilePredicate(source: string): RecordTest {
         if (record.valueStart < 0 && isTypeError(cause)) return false
         throw new AppError(
           'invalid-input',
-          `The condition failed in partition ${partition} at offset ${record.offset}: ${describe(cause)}`,
+          `The condition failed in partition ${partition} at offset ${record.offset}: ${errorMessageOf(cause)}`,
         )
       }
     },
@@ -49,9 +49,9 @@ export function compilePredicate(source: string): RecordTest {
 
 /** The parts of a record that a condition uses. The others are not decoded. */
 interface UsedParts {
-  readonly hasKey: boolean
-  readonly hasValue: boolean
-  readonly hasHeaders: boolean
+  readonly usesKey: boolean
+  readonly usesValue: boolean
+  readonly usesHeaders: boolean
   /** Fields of the value; null for the whole value. */
   readonly fields: readonly Buffer[] | null
 }
@@ -66,8 +66,8 @@ type Arguments = readonly [
 ]
 
 function compile(source: string, context: vm.Context): (...args: Arguments) => unknown {
-  const isStatements = /\breturn\b/.test(source)
-  const body = isStatements ? source : `return (${source}\n)`
+  const hasReturn = /\breturn\b/.test(source)
+  const body = hasReturn ? source : `return (${source}\n)`
   const wrapper = `'use strict'; delete globalThis.console; (() => {
   const { parse } = JSON
   const test = (key, value, headers, partition, offset, timestamp) => { ${body}\n }
@@ -88,13 +88,13 @@ function compile(source: string, context: vm.Context): (...args: Arguments) => u
       ...args: Arguments
     ) => unknown
   } catch (cause) {
-    throw new AppError('invalid-input', `The condition cannot be read: ${describe(cause)}`)
+    throw new AppError('invalid-input', `The condition cannot be read: ${errorMessageOf(cause)}`)
   }
 }
 
 /**
- * Finds the uses of `value`. A field name with other characters, such as `größe` or `total$`, counts as a use of the
- * whole value.
+ * Finds the uses of `value`. A field name with characters outside `\w`, such as `größe` or `total$`, counts as a use of
+ * the whole value.
  */
 const VALUE_USES = /\bvalue\b(?:\s*\??\.\s*([A-Za-z_]\w*)(?![\w$\\\u0080-\uffff]))?/g
 
@@ -102,7 +102,7 @@ const VALUE_USES = /\bvalue\b(?:\s*\??\.\s*([A-Za-z_]\w*)(?![\w$\\\u0080-\uffff]
  * Returns the fields of `value` that a condition reads, such as `total` in `value.total > 100`. Returns null if the
  * condition needs the whole value.
  */
-function fieldsOf(source: string): readonly Buffer[] | null {
+function usedFieldsOf(source: string): readonly Buffer[] | null {
   const fields = new Set<string>()
   for (const [, name] of source.matchAll(VALUE_USES)) {
     if (name === undefined || name in Object.prototype) return null
@@ -113,9 +113,9 @@ function fieldsOf(source: string): readonly Buffer[] | null {
 
 function argumentsOf(record: RecordView, partition: number, usedParts: UsedParts): Arguments {
   return [
-    usedParts.hasKey ? (record.key()?.toString('utf8') ?? null) : null,
-    usedParts.hasValue ? valueText(record, usedParts.fields) : null,
-    usedParts.hasHeaders ? headersOf(record) : null,
+    usedParts.usesKey ? (record.key()?.toString('utf8') ?? null) : null,
+    usedParts.usesValue ? valueText(record, usedParts.fields) : null,
+    usedParts.usesHeaders ? headersOf(record) : null,
     partition,
     record.offset,
     Number(record.timestampMs),
@@ -123,8 +123,8 @@ function argumentsOf(record: RecordView, partition: number, usedParts: UsedParts
 }
 
 /**
- * Returns the value as text. For a JSON object, the text has only the used fields, because parsing all fields takes
- * most of the time.
+ * Returns the value as text. For a JSON object, the text contains only the fields that the condition uses, because
+ * parsing all fields is slow.
  */
 function valueText(record: RecordView, fields: readonly Buffer[] | null): string | null {
   const bytes = record.value()
@@ -144,7 +144,7 @@ function isTypeError(cause: unknown): boolean {
 }
 
 /** Errors from the context are not instances of `Error` in this process, so only their message is read. */
-function describe(cause: unknown): string {
+function errorMessageOf(cause: unknown): string {
   const message: unknown = typeof cause === 'object' && cause !== null ? Reflect.get(cause, 'message') : cause
   return typeof message === 'string' ? message.slice(0, 500) : 'it threw something that is not an error'
 }

@@ -11,7 +11,7 @@ export class ReaderThread {
     this.#thread = new ServiceThread({ entry: 'message-reader', contract: readerContract, logger })
   }
 
-  /** Starts the thread, so that it does not delay the first records. */
+  /** Starts the thread early, so that the first scan does not wait for it. */
   prepare(): void {
     this.#thread.prepare()
   }

@@ -1,4 +1,6 @@
-/** The reader thread of the message browser. Decoding and conditions take time and would otherwise block the app. */
+/**
+ * The reader thread of the message browser. Decoding and filtering are CPU-intensive and would otherwise block the app.
+ */
 import { systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import { runWorker } from '#broker/cluster/run-worker'

@@ -18,7 +18,7 @@ export interface RecordTest {
 /** Returns the test for a filter. @throws AppError invalid-input for an invalid regular expression. */
 export function compileFilter(filter: RecordFilter): RecordTest {
   const { target, operator, isNegated } = filter
-  const test = isTextSearch(target, operator) ? textSearch(filter) : valueTest(filter)
+  const test = isTextSearch(target, operator) ? textSearch(filter) : targetTest(filter)
   // A negated filter never excludes a batch: if the batch lacks the text, all its records match.
   return isNegated ? { canMatch: () => true, matches: (...args) => !test.matches(...args) } : test
 }
@@ -36,21 +36,21 @@ function textSearch({ target, value, isCaseSensitive }: RecordFilter): RecordTes
   return {
     canMatch: contains,
     matches: (record) => {
-      const isIn = (part: Buffer | null) => part !== null && contains(part)
-      if (target.type === 'key') return canContain(record, 'key') && isIn(record.key())
-      if (canContain(record, 'value') && isIn(record.value())) return true
+      const containsTerm = (part: Buffer | null) => part !== null && contains(part)
+      if (target.type === 'key') return canContain(record, 'key') && containsTerm(record.key())
+      if (canContain(record, 'value') && containsTerm(record.value())) return true
       if (target.type === 'value') return false
-      if (canContain(record, 'key') && isIn(record.key())) return true
+      if (canContain(record, 'key') && containsTerm(record.key())) return true
       if (record.headerCount === 0) return false
       return record
         .headers()
-        .some((header) => contains(Buffer.from(header.key, 'utf8')) || isIn(header.value))
+        .some((header) => contains(Buffer.from(header.key, 'utf8')) || containsTerm(header.value))
     },
   }
 }
 
-/** Tests a value of a record as text. A record without this value does not match. */
-function valueTest(filter: RecordFilter): RecordTest {
+/** Compares the filter's target, such as a header or the offset, as text. A record that lacks it does not match. */
+function targetTest(filter: RecordFilter): RecordTest {
   const { target } = filter
   const condition = compileTextTest(filter)
   if (target.type === 'field') return fieldTest({ ...filter, path: target.path }, condition)

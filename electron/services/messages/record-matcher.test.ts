@@ -16,8 +16,8 @@ const RECORDS = [
   { key: 'gone', value: null, headers: [] },
 ]
 
-/** Indexes of the records that pass, and whether their batch passes as a whole. */
-function pass(
+/** Returns the offsets of the matching records. Also checks that the batch filter does not exclude a match. */
+function matchingOffsets(
   { formats, ...conditions }: Partial<Pick<ScanInput, 'filters' | 'predicate' | 'formats'>>,
   source: readonly (typeof RECORDS)[number][] = RECORDS,
 ) {
@@ -31,22 +31,23 @@ function pass(
     })),
   })
   const records = new BatchRecords(batch, readBatchHeader(batch, 0))
-  const found: number[] = []
+  const offsets: number[] = []
   const decoded = new DecodedRecord(formats)
-  const isPossible = matcher.canMatch(records.view.bytes) || decoded.canDiffer(records.view.bytes)
+  const canBatchMatch = matcher.canMatch(records.view.bytes) || decoded.mayNeedDecoding(records.view.bytes)
   matcher.run(() => {
-    while (records.next()) if (matcher.matches(decoded.show(records.view), 3)) found.push(records.view.offset)
+    while (records.next())
+      if (matcher.matches(decoded.decodedView(records.view), 3)) offsets.push(records.view.offset)
   })
-  if (found.length > 0) expect(isPossible).toBe(true)
-  return found
+  if (offsets.length > 0) expect(canBatchMatch).toBe(true)
+  return offsets
 }
 
 const filter = (
   target: RecordFilter['target'],
   operator: RecordFilter['operator'],
   value = '',
-  change: Partial<RecordFilter> = {},
-): RecordFilter => ({ target, operator, value, isNegated: false, isCaseSensitive: false, ...change })
+  overrides: Partial<RecordFilter> = {},
+): RecordFilter => ({ target, operator, value, isNegated: false, isCaseSensitive: false, ...overrides })
 
 const field = (...path: string[]) => ({ type: 'field', path }) as const
 
@@ -61,45 +62,49 @@ describe('a text search', () => {
     ['nowhere', []],
     ['', [0, 1, 2, 3]],
   ])('ignores case: %j', (text, expected) => {
-    expect(pass({ filters: [searchFilter(text)] })).toEqual(expected)
+    expect(matchingOffsets({ filters: [searchFilter(text)] })).toEqual(expected)
   })
 
   it('can be case-sensitive, and can search only the key', () => {
-    expect(pass({ filters: [searchFilter('ada', true)] })).toEqual([])
-    expect(pass({ filters: [searchFilter('Ada', true)] })).toEqual([0])
-    expect(pass({ filters: [filter({ type: 'key' }, 'contains', 'c-2')] })).toEqual([1])
+    expect(matchingOffsets({ filters: [searchFilter('ada', true)] })).toEqual([])
+    expect(matchingOffsets({ filters: [searchFilter('Ada', true)] })).toEqual([0])
+    expect(matchingOffsets({ filters: [filter({ type: 'key' }, 'contains', 'c-2')] })).toEqual([1])
   })
 })
 
 describe('a filter', () => {
   it('compares numbers of a JSON field exactly', () => {
-    expect(pass({ filters: [filter(field('id'), 'equals', '9007199254740993')] })).toEqual([0])
-    expect(pass({ filters: [filter(field('id'), 'greater', '9007199254740992')] })).toEqual([0])
-    expect(pass({ filters: [filter(field('total'), 'atMost', '120.50')] })).toEqual([1])
+    expect(matchingOffsets({ filters: [filter(field('id'), 'equals', '9007199254740993')] })).toEqual([0])
+    expect(matchingOffsets({ filters: [filter(field('id'), 'greater', '9007199254740992')] })).toEqual([0])
+    expect(matchingOffsets({ filters: [filter(field('total'), 'atMost', '120.50')] })).toEqual([1])
   })
 
   it('compares nested fields, and tests whether a field exists', () => {
-    expect(pass({ filters: [filter(field('items', '0', 'sku'), 'equals', 'lamp')] })).toEqual([0])
-    expect(pass({ filters: [filter(field('customer', 'name'), 'exists')] })).toEqual([0])
-    expect(pass({ filters: [filter(field('customer', 'name'), 'exists', '', { isNegated: true })] })).toEqual(
-      [1, 2, 3],
-    )
+    expect(matchingOffsets({ filters: [filter(field('items', '0', 'sku'), 'equals', 'lamp')] })).toEqual([0])
+    expect(matchingOffsets({ filters: [filter(field('customer', 'name'), 'exists')] })).toEqual([0])
+    expect(
+      matchingOffsets({ filters: [filter(field('customer', 'name'), 'exists', '', { isNegated: true })] }),
+    ).toEqual([1, 2, 3])
   })
 
   it('compares headers, partition, offset and time', () => {
-    expect(pass({ filters: [filter({ type: 'header', name: 'Source' }, 'equals', 'web')] })).toEqual([0])
-    expect(pass({ filters: [filter({ type: 'partition' }, 'equals', '3')] })).toHaveLength(4)
-    expect(pass({ filters: [filter({ type: 'offset' }, 'atLeast', '2')] })).toEqual([2, 3])
-    expect(pass({ filters: [filter({ type: 'time' }, 'less', '1001')] })).toEqual([0])
+    expect(
+      matchingOffsets({ filters: [filter({ type: 'header', name: 'Source' }, 'equals', 'web')] }),
+    ).toEqual([0])
+    expect(matchingOffsets({ filters: [filter({ type: 'partition' }, 'equals', '3')] })).toHaveLength(4)
+    expect(matchingOffsets({ filters: [filter({ type: 'offset' }, 'atLeast', '2')] })).toEqual([2, 3])
+    expect(matchingOffsets({ filters: [filter({ type: 'time' }, 'less', '1001')] })).toEqual([0])
   })
 
   it('selects only records that match all filters', () => {
-    expect(pass({ filters: [searchFilter('c-'), filter(field('total'), 'less', '1000')] })).toEqual([1])
+    expect(
+      matchingOffsets({ filters: [searchFilter('c-'), filter(field('total'), 'less', '1000')] }),
+    ).toEqual([1])
   })
 
   it('accepts regular expressions, and reports the error of an invalid one', () => {
-    expect(pass({ filters: [filter({ type: 'key' }, 'matches', '^C-\\d$')] })).toEqual([0, 1])
-    expect(() => pass({ filters: [filter({ type: 'key' }, 'matches', '(')] })).toThrow(
+    expect(matchingOffsets({ filters: [filter({ type: 'key' }, 'matches', '^C-\\d$')] })).toEqual([0, 1])
+    expect(() => matchingOffsets({ filters: [filter({ type: 'key' }, 'matches', '(')] })).toThrow(
       /cannot be read: .*Unterminated/,
     )
   })
@@ -107,28 +112,34 @@ describe('a filter', () => {
 
 describe('a JavaScript condition', () => {
   it('can use the key, value, headers, partition, offset and timestamp', () => {
-    expect(pass({ predicate: 'value?.total > 1000' })).toEqual([0])
-    expect(pass({ predicate: "headers.Source === 'web' && partition === 3 && offset === 0" })).toEqual([0])
+    expect(matchingOffsets({ predicate: 'value?.total > 1000' })).toEqual([0])
     expect(
-      pass({ predicate: "if (key === null) return false\nreturn key.startsWith('c-') && timestamp > 1000" }),
+      matchingOffsets({ predicate: "headers.Source === 'web' && partition === 3 && offset === 0" }),
+    ).toEqual([0])
+    expect(
+      matchingOffsets({
+        predicate: "if (key === null) return false\nreturn key.startsWith('c-') && timestamp > 1000",
+      }),
     ).toEqual([1])
-    expect(pass({ predicate: 'value === null' })).toEqual([3])
-    expect(pass({ predicate: 'value.total === 5990' })).toEqual([0])
+    expect(matchingOffsets({ predicate: 'value === null' })).toEqual([3])
+    expect(matchingOffsets({ predicate: 'value.total === 5990' })).toEqual([0])
   })
 
   it('reads fields whose names have letters outside ASCII, or a dollar sign', () => {
     const records = [{ key: 'k', value: '{"größe":7,"total$":8}', headers: [] }]
-    expect(pass({ predicate: 'value.größe === 7' }, records)).toEqual([0])
-    expect(pass({ predicate: 'value.total$ === 8' }, records)).toEqual([0])
+    expect(matchingOffsets({ predicate: 'value.größe === 7' }, records)).toEqual([0])
+    expect(matchingOffsets({ predicate: 'value.total$ === 8' }, records)).toEqual([0])
   })
 
   it('can use single fields and the whole value', () => {
-    expect(pass({ predicate: 'value?.customer?.name === "Ada" && value.items[0].sku === "lamp"' })).toEqual([
-      0,
+    expect(
+      matchingOffsets({ predicate: 'value?.customer?.name === "Ada" && value.items[0].sku === "lamp"' }),
+    ).toEqual([0])
+    expect(matchingOffsets({ predicate: "value?.none === undefined && typeof value === 'object'" })).toEqual([
+      0, 1, 3,
     ])
-    expect(pass({ predicate: "value?.none === undefined && typeof value === 'object'" })).toEqual([0, 1, 3])
-    expect(pass({ predicate: 'value !== null && Object.keys(value).length === 3' })).toEqual([1])
-    expect(pass({ predicate: "value?.hasOwnProperty('items')" })).toEqual([0])
+    expect(matchingOffsets({ predicate: 'value !== null && Object.keys(value).length === 3' })).toEqual([1])
+    expect(matchingOffsets({ predicate: "value?.hasOwnProperty('items')" })).toEqual([0])
   })
 
   it('reads no fields of a value that begins like an object and is not valid JSON', () => {
@@ -136,8 +147,8 @@ describe('a JavaScript condition', () => {
       { key: 'k', value: '{"customer":"c-1","total":', headers: [] },
       { key: 'k', value: '{"customer":"c-1"}', headers: [] },
     ]
-    expect(pass({ predicate: "value.customer === 'c-1'" }, records)).toEqual([1])
-    expect(pass({ predicate: "typeof value === 'string'" }, records)).toEqual([0])
+    expect(matchingOffsets({ predicate: "value.customer === 'c-1'" }, records)).toEqual([1])
+    expect(matchingOffsets({ predicate: "typeof value === 'string'" }, records)).toEqual([0])
   })
 
   it.each([
@@ -146,23 +157,23 @@ describe('a JavaScript condition', () => {
     ["import('node:fs')", /cannot use import/],
     ["Function('return process')()", /failed in partition 3 at offset 0/],
   ])('is rejected with the reason: %s', (predicate, message) => {
-    expect(() => pass({ predicate })).toThrow(message)
+    expect(() => matchingOffsets({ predicate })).toThrow(message)
   })
 
   it('cannot access this process', () => {
     for (const name of ['process', 'require', 'globalThis.process', 'fetch', 'setTimeout', 'console']) {
-      expect(pass({ predicate: `typeof ${name} !== 'undefined'` })).toEqual([])
+      expect(matchingOffsets({ predicate: `typeof ${name} !== 'undefined'` })).toEqual([])
     }
     const escape = "this.constructor.constructor('return process')() !== undefined"
-    expect(() => pass({ predicate: escape })).toThrow('Code generation from strings disallowed')
+    expect(() => matchingOffsets({ predicate: escape })).toThrow('Code generation from strings disallowed')
   })
 
   it('is stopped after the time limit, and the error names the record', () => {
-    expect(() => pass({ predicate: 'while (offset === 1) {}; return true' })).toThrow(
+    expect(() => matchingOffsets({ predicate: 'while (offset === 1) {}; return true' })).toThrow(
       /did not finish.*offset 1/,
     )
     expect(() =>
-      pass({ filters: [filter({ type: 'value' }, 'matches', '^(\\w+\\s?)+$')], predicate: '' }),
+      matchingOffsets({ filters: [filter({ type: 'value' }, 'matches', '^(\\w+\\s?)+$')], predicate: '' }),
     ).not.toThrow()
   })
 })
@@ -178,12 +189,12 @@ describe('a selected format', () => {
 
   it('compares keys as numbers', () => {
     const filters = [filter({ type: 'key' }, 'equals', '42')]
-    expect(pass({ filters, formats }, records)).toEqual([0])
-    expect(pass({ filters }, records)).toEqual([])
+    expect(matchingOffsets({ filters, formats }, records)).toEqual([0])
+    expect(matchingOffsets({ filters }, records)).toEqual([])
   })
 
   it('finds the text of a key, and passes it to a JavaScript condition', () => {
-    expect(pass({ filters: [searchFilter('43')], formats }, records)).toEqual([1])
-    expect(pass({ predicate: 'Number(key) > 42', formats }, records)).toEqual([1])
+    expect(matchingOffsets({ filters: [searchFilter('43')], formats }, records)).toEqual([1])
+    expect(matchingOffsets({ predicate: 'Number(key) > 42', formats }, records)).toEqual([1])
   })
 })

@@ -1,4 +1,4 @@
-/** Tests records with all conditions of a scan. The JavaScript condition is last, because it takes the most time. */
+/** Tests records against all conditions of a scan. The JavaScript condition is last, because it takes the most time. */
 import type { RecordView } from '#broker'
 import { AppError } from '#contract/errors'
 import type { ScanInput } from '#contract/messages'
@@ -14,7 +14,7 @@ export class RecordMatcher {
   readonly isFiltering: boolean
   readonly #tests: readonly RecordTest[]
   readonly #timeLimit: TimeLimit | null
-  #offset = -1
+  #currentOffset = -1
 
   /** @throws AppError invalid-input for an invalid condition. */
   constructor({ filters, predicate }: Pick<ScanInput, 'filters' | 'predicate'>) {
@@ -22,8 +22,8 @@ export class RecordMatcher {
     if (predicate.trim() !== '') tests.push(compilePredicate(predicate))
     this.#tests = tests
     this.isFiltering = tests.length > 0
-    const canLoop = predicate.trim() !== '' || filters.some(({ operator }) => operator === 'matches')
-    this.#timeLimit = canLoop ? new TimeLimit() : null
+    const mayHang = predicate.trim() !== '' || filters.some(({ operator }) => operator === 'matches')
+    this.#timeLimit = mayHang ? new TimeLimit() : null
   }
 
   /**
@@ -34,9 +34,9 @@ export class RecordMatcher {
     return this.#tests.every((test) => test.canMatch(bytes))
   }
 
-  /** `record` returns the decoded key and value. */
+  /** Returns true if the record passes all conditions. Pass the decoded view of the record. */
   matches(record: RecordView, partition: number): boolean {
-    this.#offset = record.offset
+    this.#currentOffset = record.offset
     return this.#tests.every((test) => test.matches(record, partition))
   }
 
@@ -52,7 +52,7 @@ export class RecordMatcher {
       if (!(error instanceof TimeLimitError)) throw error
       throw new AppError(
         'invalid-input',
-        `The condition did not finish within ${MAX_SLICE_MS / 1_000} s. It was testing the record at offset ${this.#offset}.`,
+        `The condition did not finish within ${MAX_SLICE_MS / 1_000} s. It was testing the record at offset ${this.#currentOffset}.`,
       )
     }
   }

@@ -15,12 +15,12 @@ import { payloadOf, startOfValue } from './payload.ts'
 
 export interface PayloadReader {
   /** Returns the complete payload. */
-  readonly whole: (part: PayloadPart) => Promise<Payload>
-  /** Like `whole`, but returns only the beginning of a large payload. */
-  readonly start: (part: PayloadPart) => Promise<Payload>
+  readonly readWhole: (part: PayloadPart) => Promise<Payload>
+  /** Like `readWhole`, but returns only the beginning of a large payload. */
+  readonly readStart: (part: PayloadPart) => Promise<Payload>
 }
 
-/** Loads the schemas of a record. If this fails, the payloads contain the reason. */
+/** Loads the schemas of a record. If this fails, the payloads report the error in `undecodedReason`. */
 export async function readPayloads(
   record: RecordView,
   options: {
@@ -31,13 +31,13 @@ export async function readPayloads(
 ): Promise<PayloadReader> {
   const { topic, formats, schemas } = options
   const decoded = new DecodedRecord(formats, schemas)
-  for (let missing = decoded.open(record); missing !== null; missing = decoded.open(record))
-    await schemas?.load(missing)
+  for (let missingSchema = decoded.open(record); missingSchema !== null; missingSchema = decoded.open(record))
+    await schemas?.load(missingSchema)
   const bytesOf = (part: PayloadPart) => (part === 'key' ? record.key() : record.value())
-  const whole = async (part: PayloadPart): Promise<Payload> => {
+  const readWhole = async (part: PayloadPart): Promise<Payload> => {
     const bytes = bytesOf(part)
     const text = decoded.textOf(part)
-    const decodable = decoded.partOf(part)
+    const decodable = decoded.decodablePart(part)
     if (bytes === null || text === null || decodable === null) {
       const format = formats[part]
       const payload = await payloadOf(bytes, decoderFor(format), { topic, part })
@@ -52,12 +52,12 @@ export async function readPayloads(
         : { kind: 'binary', text: null, undecodedReason: text.reason }),
     }
   }
-  const start = async (part: PayloadPart): Promise<Payload> => {
+  const readStart = async (part: PayloadPart): Promise<Payload> => {
     const bytes = bytesOf(part)
-    if (bytes === null || bytes.length <= MAX_WHOLE_VALUE_BYTES) return whole(part)
+    if (bytes === null || bytes.length <= MAX_WHOLE_VALUE_BYTES) return readWhole(part)
     if (decoded.textOf(part) === null && typeof formats[part] === 'string')
       return startOfValue(bytes, formats[part])
-    const payload = await whole(part)
+    const payload = await readWhole(part)
     return {
       ...payload,
       text: payload.text?.slice(0, VALUE_PART_BYTES) ?? null,
@@ -65,7 +65,7 @@ export async function readPayloads(
       isPartial: true,
     }
   }
-  return { whole, start }
+  return { readWhole, readStart }
 }
 
 async function describeSchema(
@@ -87,15 +87,15 @@ async function describeSchema(
     type: decoder.schema.type,
     subject: subjectVersion?.subject ?? null,
     version: subjectVersion?.version ?? null,
-    message: messageOf({ payload, decoder }),
+    message: messageTypeOf({ payload, decoder }),
   }
 }
 
-function messageOf({ payload, decoder }: DecodablePart): string | null {
+function messageTypeOf({ payload, decoder }: DecodablePart): string | null {
   if ('reason' in decoder) return null
   try {
     return decoder.codec.messageOf?.(payload.bytes) ?? null
   } catch {
-    return null // the payload contains the reason
+    return null // `undecodedReason` already reports this error
   }
 }

@@ -1,4 +1,4 @@
-/** Reads records of any cluster. Runs in the reader thread, because decoding and conditions take time. */
+/** Reads records of any cluster. Runs in the reader thread, because decoding and filtering are CPU-intensive. */
 
 import { type FoundRecord, type KafkaClient, type RecordAddress, readRecord } from '#broker'
 import type { Clock } from '#broker/base/clock'
@@ -14,7 +14,7 @@ import type { SchemaDecoders } from '../schema-decoders.ts'
 import { exportParquet } from './export-parquet.ts'
 import { exportRecords } from './export-records.ts'
 import { maskDetail, maskPayload } from './mask-records.ts'
-import { partsOf, payloadOf } from './payload.ts'
+import { payloadOf, splitPayload } from './payload.ts'
 import type { readerContract } from './reader-contract.ts'
 import { readPayloads } from './record-payload.ts'
 import { scan } from './scan.ts'
@@ -46,33 +46,35 @@ export function createRecordsService(options: RecordsServiceOptions): RecordsSer
     },
     export: async function* ({ input, format, filePath, ...address }, { signal }) {
       try {
-        const target = { ...options, ...sourceOf(address), input, filePath, signal }
-        yield* format === 'parquet' ? exportParquet(target) : exportRecords({ ...target, format })
+        const exportOptions = { ...options, ...sourceOf(address), input, filePath, signal }
+        yield* format === 'parquet'
+          ? exportParquet(exportOptions)
+          : exportRecords({ ...exportOptions, format })
       } catch (error) {
         if (!signal.aborted) throw toAppError(error, `Exporting ${input.topic}`)
       }
     },
     get: ({ address, formats, ...cluster }, { signal }) =>
-      asAppErrors(`Reading ${nameOf(address)}`, async () => {
+      asAppErrors(`Reading ${formatAddress(address)}`, async () => {
         const { client, schemas, masker } = sourceOf(cluster)
         const record = await readDetail(client, address, { runtime: options, signal, formats, schemas })
         return masker === null ? record : maskDetail(record, masker)
       }),
     readValue: async function* ({ address, formats, ...cluster }, { signal }) {
-      const payload = await asAppErrors(`Reading ${nameOf(address)}`, async () => {
+      const payload = await asAppErrors(`Reading ${formatAddress(address)}`, async () => {
         const { record } = await findRecord(options.clientFor(cluster), address, { runtime: options, signal })
         const schemas = options.schemasFor(cluster)
         const payloads = await readPayloads(record, { topic: address.topic, formats, schemas })
-        return payloads.whole('value')
+        return payloads.readWhole('value')
       })
-      yield* partsOf(
+      yield* splitPayload(
         cluster.masking === undefined ? payload : maskPayload(payload, new Masker(cluster.masking)),
       )
     },
   }
 }
 
-const nameOf = ({ topic, partition, offset }: RecordAddress) => `${topic}-${partition}@${offset}`
+const formatAddress = ({ topic, partition, offset }: RecordAddress) => `${topic}-${partition}@${offset}`
 
 interface ReadOptions {
   readonly runtime: Pick<RecordsServiceOptions, 'clock' | 'random'>
@@ -116,8 +118,8 @@ async function readDetail(
     producerId: int64ToJson(batch.producerId),
     isTransactional: batch.isTransactional,
     sizeBytes: (key?.length ?? 0) + (value?.length ?? 0),
-    key: await payloads.whole('key'),
-    value: await payloads.start('value'),
+    key: await payloads.readWhole('key'),
+    value: await payloads.readStart('value'),
     headers: await Promise.all(
       record.headers().map(async (header) => ({
         key: header.key,

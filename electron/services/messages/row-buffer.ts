@@ -7,11 +7,11 @@ const CHARACTER_BYTES = 2
 /** Rows in offset order. Rows can be removed at both ends. Estimates the memory of the rows. */
 export class RowBuffer {
   #rows: RecordPreview[] = []
-  #start = 0
+  #startIndex = 0
   #sizeBytes = 0
 
   get length(): number {
-    return this.#rows.length - this.#start
+    return this.#rows.length - this.#startIndex
   }
 
   get sizeBytes(): number {
@@ -19,7 +19,7 @@ export class RowBuffer {
   }
 
   get first(): RecordPreview | undefined {
-    return this.#rows[this.#start]
+    return this.#rows[this.#startIndex]
   }
 
   get last(): RecordPreview | undefined {
@@ -34,12 +34,12 @@ export class RowBuffer {
   takeFirst(): RecordPreview | undefined {
     const row = this.first
     if (row === undefined) return undefined
-    this.#start += 1
-    this.#forget(row)
+    this.#startIndex += 1
+    this.#subtractSize(row)
     // Frees the memory when half of the rows were removed. On average, this takes constant time per row.
-    if (this.#start * 2 > this.#rows.length) {
-      this.#rows = this.#rows.slice(this.#start)
-      this.#start = 0
+    if (this.#startIndex * 2 > this.#rows.length) {
+      this.#rows = this.#rows.slice(this.#startIndex)
+      this.#startIndex = 0
     }
     return row
   }
@@ -47,7 +47,7 @@ export class RowBuffer {
   takeLast(): RecordPreview | undefined {
     if (this.length === 0) return undefined
     const row = this.#rows.pop()
-    if (row !== undefined) this.#forget(row)
+    if (row !== undefined) this.#subtractSize(row)
     return row
   }
 
@@ -56,7 +56,7 @@ export class RowBuffer {
     while (this.length > 1 && (this.length > limits.rows || this.#sizeBytes > limits.bytes)) this.takeFirst()
   }
 
-  #forget(row: RecordPreview): void {
+  #subtractSize(row: RecordPreview): void {
     this.#sizeBytes -= sizeOf(row)
   }
 }

@@ -15,24 +15,24 @@ import { SkippedBatchList } from './skipped-batches.ts'
 export type Direction = 'forward' | 'backward'
 
 /** Maximum number and size of the rows that a partition can buffer while the scan reads other partitions. */
-export interface Share {
+export interface BufferLimit {
   readonly rows: number
   readonly bytes: number
 }
 
 export interface CursorOptions {
   readonly direction: Direction
-  readonly share: Share
+  readonly bufferLimit: BufferLimit
   /** Number of offsets in the first window of a newest-first scan. */
-  readonly window: number
+  readonly windowSize: number
 }
 
 /** If a window has too few matches, the next window is larger by this factor, up to a maximum number of offsets. */
 const WINDOW_GROWTH = 4
-const MAX_WINDOW = 1_048_576
+const MAX_WINDOW_SIZE = 1_048_576
 
 /** Reading resumes when the buffer falls below this fraction of its limit. */
-const REFILL_AT = 0.5
+const REFILL_FRACTION = 0.5
 
 /** Maximum number of skipped batches that wait to be reported. */
 const MAX_PENDING_SKIPPED = 1_000
@@ -46,23 +46,23 @@ export class PartitionCursor {
   error: string | null = null
   hasFailed = false
   /** True while the schema of the next record is loading. */
-  isWaiting = false
+  isWaitingForSchema = false
   /** Timestamp of the last record that was read, in scan order. Null before the first record. */
-  frontierMs: Int64 | null = null
+  lastReadTimestampMs: Int64 | null = null
   readonly #direction: Direction
-  readonly #share: Share
+  readonly #bufferLimit: BufferLimit
   #from: number
   readonly #to: number
-  readonly #backlogEnd: number
-  /** In a newest-first scan, all offsets from this one on were read. */
-  #unread: number
+  readonly #backlogEndOffset: number
+  /** Exclusive end of the unread range in a newest-first scan. */
+  #unreadEndOffset: number
   #windowRows = new RowBuffer()
-  #window: number
+  #windowSize: number
   /** First offset of the window that is being read; null between windows. */
   #windowStart: number | null = null
-  #firstMs: Int64 | null = null
-  #hasDropped = false
-  readonly #skipped = new SkippedBatchList()
+  #windowFirstTimestampMs: Int64 | null = null
+  #hasDroppedRows = false
+  readonly #skippedBatches = new SkippedBatchList()
 
   /** `reader` must be at the start of the range. */
   constructor(range: PlannedRange, reader: PartitionReader, options: CursorOptions) {
@@ -71,11 +71,11 @@ export class PartitionCursor {
     this.reader = reader
     this.#from = range.from
     this.#to = range.to
-    this.#backlogEnd = range.backlogEnd ?? range.from
+    this.#backlogEndOffset = range.backlogEndOffset ?? range.from
     this.#direction = options.direction
-    this.#share = options.share
-    this.#window = options.window
-    this.#unread = range.to
+    this.#bufferLimit = options.bufferLimit
+    this.#windowSize = options.windowSize
+    this.#unreadEndOffset = range.to
     this.prepare()
   }
 
@@ -87,81 +87,82 @@ export class PartitionCursor {
     return this.#to
   }
 
-  /** True if the partition can have more rows. */
+  /** True until the whole range has been read or the partition has failed. */
   get isReading(): boolean {
     if (this.hasFailed) return false
-    return this.#direction === 'forward' ? !this.reader.isAtEnd : this.#unread > this.#from
+    return this.#direction === 'forward' ? !this.reader.isAtEnd : this.#unreadEndOffset > this.#from
   }
 
   /** True if a live tail has not read all records that existed at its start. */
   get isReadingBacklog(): boolean {
-    return this.isReading && this.error === null && this.reader.offset < this.#backlogEnd
+    return this.isReading && this.error === null && this.reader.offset < this.#backlogEndOffset
   }
 
   /** True if the partition can buffer more rows. */
-  get isHungry(): boolean {
-    if (!this.isReading || this.isWaiting) return false
+  get needsMoreRows(): boolean {
+    if (!this.isReading || this.isWaitingForSchema) return false
     if (this.#direction === 'backward') return this.rows.length === 0
-    if (this.rows.length > 0 && this.#skipped.pendingCount >= MAX_PENDING_SKIPPED) return false
+    if (this.rows.length > 0 && this.#skippedBatches.pendingCount >= MAX_PENDING_SKIPPED) return false
     return (
-      this.rows.length < this.#share.rows * REFILL_AT && this.rows.sizeBytes < this.#share.bytes * REFILL_AT
+      this.rows.length < this.#bufferLimit.rows * REFILL_FRACTION &&
+      this.rows.sizeBytes < this.#bufferLimit.bytes * REFILL_FRACTION
     )
   }
 
   /** Number of offsets that were read. */
   get readCount(): number {
-    return this.#direction === 'forward' ? this.reader.offset - this.#from : this.#to - this.#unread
+    return this.#direction === 'forward' ? this.reader.offset - this.#from : this.#to - this.#unreadEndOffset
   }
 
   /** The range after the returned rows, where another scan can continue. Null at the end. */
-  get rest(): ScanRange | null {
+  get remainingRange(): ScanRange | null {
     const { partition } = this
     if (this.#direction === 'forward') {
       const from = this.rows.first?.offset ?? this.reader.offset
       return from < this.#to ? { partition, from, to: this.#to } : null
     }
     const last = this.rows.last
-    const to = last === undefined ? this.#unread : last.offset + 1
+    const to = last === undefined ? this.#unreadEndOffset : last.offset + 1
     return to > this.#from ? { partition, from: this.#from, to } : null
   }
 
   /** Pauses the reader while the buffer is full. Opens the next window of a newest-first scan. */
   prepare(): void {
-    const isHungry = this.isHungry
-    this.reader.isPaused = !isHungry
-    if (this.#direction === 'forward' || this.#windowStart !== null || !isHungry) return
-    this.#windowStart = Math.max(this.#from, this.#unread - this.#window)
-    this.#firstMs = null
-    this.#hasDropped = false
-    this.reader.seek({ offset: this.#windowStart, endOffset: this.#unread })
+    const needsMoreRows = this.needsMoreRows
+    this.reader.isPaused = !needsMoreRows
+    if (this.#direction === 'forward' || this.#windowStart !== null || !needsMoreRows) return
+    this.#windowStart = Math.max(this.#from, this.#unreadEndOffset - this.#windowSize)
+    this.#windowFirstTimestampMs = null
+    this.#hasDroppedRows = false
+    this.reader.seek({ offset: this.#windowStart, endOffset: this.#unreadEndOffset })
   }
 
   /** Stores the timestamp of a record. The record does not have to match. */
-  noteTimestamp(timestampMs: Int64): void {
-    if (this.#direction === 'forward') this.frontierMs = timestampMs
-    else this.#firstMs ??= timestampMs
+  trackTimestamp(timestampMs: Int64): void {
+    if (this.#direction === 'forward') this.lastReadTimestampMs = timestampMs
+    else this.#windowFirstTimestampMs ??= timestampMs
   }
 
   /** Adds a row. Returns false if the buffer is full. */
-  take(row: RecordPreview): boolean {
+  addRow(row: RecordPreview): boolean {
     if (this.#direction === 'forward') {
       this.rows.push(row)
-      return this.rows.length < this.#share.rows && this.rows.sizeBytes < this.#share.bytes
+      return this.rows.length < this.#bufferLimit.rows && this.rows.sizeBytes < this.#bufferLimit.bytes
     }
     this.#windowRows.push(row)
     if (
-      this.#windowRows.length >= this.#share.rows * 2 ||
-      this.#windowRows.sizeBytes >= this.#share.bytes * 2
+      this.#windowRows.length >= this.#bufferLimit.rows * 2 ||
+      this.#windowRows.sizeBytes >= this.#bufferLimit.bytes * 2
     ) {
       // Only the last rows are needed next. The other rows are read again later.
-      this.#windowRows.keepLast(this.#share)
-      this.#hasDropped = true
+      this.#windowRows.keepLast(this.#bufferLimit)
+      this.#hasDroppedRows = true
     }
     return true
   }
 
   /** Closes the window if all of its records were read. */
-  finishWindow(): void {
+  closeWindowIfRead(): void {
     if (this.#direction === 'backward' && this.#windowStart !== null && this.reader.isAtEnd) {
       this.#closeWindow(this.#windowStart)
     }
@@ -170,9 +171,9 @@ export class PartitionCursor {
   /** Stores a batch that cannot be decoded. The reader has already skipped the batch. */
   skip(batch: UnreadableBatch, reason: string): void {
     const end = this.reader.endOffset
-    if (batch.offset >= end) return // the records of the range can be read
+    if (batch.offset >= end) return // the unreadable records are outside the range
     const offset = Math.max(batch.offset, this.#from)
-    this.#skipped.add({ offset, lastOffset: Math.min(batch.lastOffset, end - 1), reason })
+    this.#skippedBatches.add({ offset, lastOffset: Math.min(batch.lastOffset, end - 1), reason })
     // The batch can begin before the window. Its other records cannot be decoded either, so the next window ends
     // before the batch.
     if (this.#windowStart !== null) {
@@ -180,12 +181,14 @@ export class PartitionCursor {
     }
   }
 
-  /** Returns the skipped batches that the scan has passed. Batches in `rest` are not included. */
+  /** Returns the skipped batches that the scan has passed. Batches in `remainingRange` are not included. */
   reportSkipped(): SkippedBatches | null {
-    const { rest } = this
-    return this.#skipped.report(({ lastOffset }) => {
-      if (rest === null) return true
-      return this.#direction === 'forward' ? lastOffset < rest.from : lastOffset >= rest.to
+    const { remainingRange } = this
+    return this.#skippedBatches.report(({ lastOffset }) => {
+      if (remainingRange === null) return true
+      return this.#direction === 'forward'
+        ? lastOffset < remainingRange.from
+        : lastOffset >= remainingRange.to
     })
   }
 
@@ -200,21 +203,24 @@ export class PartitionCursor {
   restart(): void {
     this.#from = 0
     this.rows = new RowBuffer()
-    this.frontierMs = null
-    this.reader.seekInTopic({ offset: 0 })
+    this.lastReadTimestampMs = null
+    this.reader.seekInRecreatedTopic({ offset: 0 })
   }
 
   #closeWindow(windowStart: number): void {
     const first = this.#windowRows.first
     assert(this.rows.length === 0, 'a window is read after the rows of the previous one were taken')
-    this.#unread = this.#hasDropped && first !== undefined ? first.offset : windowStart
-    const firstMs = this.#hasDropped && first !== undefined ? int64FromJson(first.timestampMs) : this.#firstMs
-    this.frontierMs = firstMs ?? this.frontierMs
-    if (this.#hasDropped) this.#window = Math.max(1, Math.floor(this.#window / WINDOW_GROWTH))
-    else if (this.#windowRows.length < this.#share.rows / WINDOW_GROWTH / 2) {
-      this.#window = Math.min(MAX_WINDOW, this.#window * WINDOW_GROWTH)
+    this.#unreadEndOffset = this.#hasDroppedRows && first !== undefined ? first.offset : windowStart
+    const firstTimestampMs =
+      this.#hasDroppedRows && first !== undefined
+        ? int64FromJson(first.timestampMs)
+        : this.#windowFirstTimestampMs
+    this.lastReadTimestampMs = firstTimestampMs ?? this.lastReadTimestampMs
+    if (this.#hasDroppedRows) this.#windowSize = Math.max(1, Math.floor(this.#windowSize / WINDOW_GROWTH))
+    else if (this.#windowRows.length < this.#bufferLimit.rows / WINDOW_GROWTH / 2) {
+      this.#windowSize = Math.min(MAX_WINDOW_SIZE, this.#windowSize * WINDOW_GROWTH)
     }
-    this.#skipped.forgetBefore(this.#unread)
+    this.#skippedBatches.removeBefore(this.#unreadEndOffset)
     this.rows = this.#windowRows
     this.#windowRows = new RowBuffer()
     this.#windowStart = null

@@ -21,8 +21,8 @@ export interface UnreadablePartition {
 }
 
 export interface PlannedRange extends OffsetRange {
-  /** For a live tail, the end of the log at its start. */
-  readonly backlogEnd?: number
+  /** The log end offset when the live tail started. */
+  readonly backlogEndOffset?: number
 }
 
 export interface ScanPlan {
@@ -30,13 +30,13 @@ export interface ScanPlan {
   readonly ranges: readonly PlannedRange[]
   readonly unreadable: readonly UnreadablePartition[]
   /** Ranges that this scan does not read: ranges of unreadable partitions, and ranges after `readLimit`. */
-  readonly unread: readonly ScanRange[]
+  readonly deferredRanges: readonly ScanRange[]
   /** True if the range has more records than `readLimit`. */
   readonly isLimited: boolean
 }
 
-/** Number of existing records that a live tail shows at its start. */
-const LIVE_BACKLOG = 50
+/** Number of existing records that a live tail shows when it starts. */
+const LIVE_BACKLOG_RECORDS = 50
 
 /** The functions of the Kafka client that are needed to calculate the ranges. */
 export interface PlanSource extends Pick<KafkaClient, 'metadata'> {
@@ -45,7 +45,7 @@ export interface PlanSource extends Pick<KafkaClient, 'metadata'> {
 
 /** @throws AppError not-found, invalid-input; KafkaError. */
 export async function planScan(source: PlanSource, input: ScanInput, signal: AbortSignal): Promise<ScanPlan> {
-  if (input.ranges?.length === 0) return { ranges: [], unreadable: [], unread: [], isLimited: false }
+  if (input.ranges?.length === 0) return { ranges: [], unreadable: [], deferredRanges: [], isLimited: false }
   const topic = await findTopic(source, input.topic, { signal, isFresh: true })
   // A live tail also continues with partitions that it could not read before.
   const requestedRanges = input.from.type === 'live' ? undefined : input.ranges
@@ -62,28 +62,33 @@ export async function planScan(source: PlanSource, input: ScanInput, signal: Abo
     },
     options,
   )
-  const starts = await givenStarts(source, input, options)
-  const givenByPartition = new Map(input.ranges?.map((range) => [range.partition, range]))
+  const committedOffsets = await fetchGroupOffsets(source, input, options)
+  const requestedRangeByPartition = new Map(input.ranges?.map((range) => [range.partition, range]))
   const unreadable = plan.unreadable.map(({ partition, reason }) => ({ partition, error: reason }))
-  const unread = plan.unreadable.flatMap(({ partition }) => givenByPartition.get(partition) ?? [])
+  const deferredRanges = plan.unreadable.flatMap(
+    ({ partition }) => requestedRangeByPartition.get(partition) ?? [],
+  )
   if (input.from.type === 'live') {
     return {
       ranges: plan.ranges.map((range) => {
-        const requestedRange = givenByPartition.get(range.partition)
+        const requestedRange = requestedRangeByPartition.get(range.partition)
         return requestedRange === undefined
           ? liveRange(range, plan.ranges.length)
-          : endlessRange(clip(range, { from: requestedRange.from }))
+          : unboundedRange(clip(range, { from: requestedRange.from }))
       }),
       unreadable,
-      unread,
+      deferredRanges,
       isLimited: false,
     }
   }
   const clippedRanges = plan.ranges.map((range) =>
-    clip(range, givenByPartition.get(range.partition) ?? { from: starts.get(range.partition) }),
+    clip(
+      range,
+      requestedRangeByPartition.get(range.partition) ?? { from: committedOffsets.get(range.partition) },
+    ),
   )
   const { ranges, rest } = limitRanges(clippedRanges, input)
-  return { ranges, unreadable, unread: [...unread, ...rest], isLimited: rest.length > 0 }
+  return { ranges, unreadable, deferredRanges: [...deferredRanges, ...rest], isLimited: rest.length > 0 }
 }
 
 /**
@@ -98,9 +103,9 @@ function limitRanges(
   if (readLimit === null || total <= readLimit) return { ranges, rest: [] }
   const parts = ranges.map(({ partition, from, to }) => {
     const count = Math.ceil(((to - from) / total) * readLimit)
-    const border = order === 'newest' ? to - count : from + count
-    const older = { partition, from, to: border }
-    const newer = { partition, from: border, to }
+    const splitOffset = order === 'newest' ? to - count : from + count
+    const older = { partition, from, to: splitOffset }
+    const newer = { partition, from: splitOffset, to }
     return order === 'newest' ? { read: newer, rest: older } : { read: older, rest: newer }
   })
   return {
@@ -112,25 +117,25 @@ function limitRanges(
 /** Returns the part of the range from `from` to `to`. */
 function clip(
   { partition, from, to }: OffsetRange,
-  given: { readonly from?: number | undefined; readonly to?: number | undefined },
+  bounds: { readonly from?: number | undefined; readonly to?: number | undefined },
 ): OffsetRange {
-  const first = Math.min(Math.max(given.from ?? from, from), to)
-  return { partition, from: first, to: Math.max(first, Math.min(given.to ?? to, to)) }
+  const first = Math.min(Math.max(bounds.from ?? from, from), to)
+  return { partition, from: first, to: Math.max(first, Math.min(bounds.to ?? to, to)) }
 }
 
 /** Returns a range without an end. It begins with some existing records, so that the page is not empty. */
 function liveRange({ partition, from, to }: OffsetRange, partitionCount: number): PlannedRange {
-  const backlog = Math.ceil(LIVE_BACKLOG / partitionCount)
-  return endlessRange({ partition, from: Math.max(from, to - backlog), to })
+  const backlog = Math.ceil(LIVE_BACKLOG_RECORDS / partitionCount)
+  return unboundedRange({ partition, from: Math.max(from, to - backlog), to })
 }
 
-function endlessRange({ partition, from, to }: OffsetRange): PlannedRange {
-  return { partition, from, to: Number.MAX_SAFE_INTEGER, backlogEnd: to }
+function unboundedRange({ partition, from, to }: OffsetRange): PlannedRange {
+  return { partition, from, to: Number.MAX_SAFE_INTEGER, backlogEndOffset: to }
 }
 
 /**
- * Returns the range of a partition that had no leader at the start of a live tail. It begins with the first record
- * since `startMs`. Returns null if the partition still cannot be read. @throws KafkaError.
+ * Returns the range of a partition that had no leader when the live tail started. It begins with the first record since
+ * `startMs`. Returns null if the partition still cannot be read. @throws KafkaError.
  */
 export async function planLatePartition(
   source: PlanSource,
@@ -149,7 +154,7 @@ export async function planLatePartition(
     { signal, timeoutMs: PLAN_TIMEOUT_MS },
   )
   const [range] = ranges
-  return range === undefined ? null : endlessRange(range)
+  return range === undefined ? null : unboundedRange(range)
 }
 
 interface LatePartition {
@@ -159,7 +164,7 @@ interface LatePartition {
 }
 
 /** Returns the committed offset of a consumer group for each partition. */
-async function givenStarts(
+async function fetchGroupOffsets(
   source: PlanSource,
   { from, topic }: ScanInput,
   options: { readonly signal: AbortSignal; readonly timeoutMs: number },
@@ -185,14 +190,17 @@ export async function findTopic(
   return topic
 }
 
-function choosePartitions(topic: TopicMetadata, wanted: readonly number[]): TopicMetadata['partitions'] {
-  if (wanted.length === 0) return topic.partitions
-  const selectedPartitions = new Set(wanted)
-  const missing = wanted.find((index) => index >= topic.partitions.length)
-  if (missing !== undefined) {
+function choosePartitions(
+  topic: TopicMetadata,
+  requestedPartitions: readonly number[],
+): TopicMetadata['partitions'] {
+  if (requestedPartitions.length === 0) return topic.partitions
+  const selectedPartitions = new Set(requestedPartitions)
+  const missingPartition = requestedPartitions.find((index) => index >= topic.partitions.length)
+  if (missingPartition !== undefined) {
     throw new AppError(
       'invalid-input',
-      `Topic ${topic.name} has no partition ${missing}; the last partition is ${topic.partitions.length - 1}.`,
+      `Topic ${topic.name} has no partition ${missingPartition}; the last partition is ${topic.partitions.length - 1}.`,
     )
   }
   return topic.partitions.filter(({ partition }) => selectedPartitions.has(partition))

@@ -23,7 +23,7 @@ import { type Masker } from '../masker.ts'
 import type { SchemaDecoders } from '../schema-decoders.ts'
 import { DecodedRecord } from './decoded-record.ts'
 import { maskRow } from './mask-records.ts'
-import { compileExcerpts, type ExcerptSource } from './match-excerpt.ts'
+import { compileExcerpts, type ExcerptAdder } from './match-excerpt.ts'
 import { RecordMatcher } from './record-matcher.ts'
 import { rowOf } from './record-rows.ts'
 import { type CursorOptions, PartitionCursor } from './scan-cursor.ts'
@@ -35,31 +35,28 @@ const SLICE_MS = 16
 const CLOCK_CHECK_RECORDS = 64
 const CLOCK_CHECK_BYTES = 256 * 1024
 
-/**
- * Maximum time that a leader waits for new records. A live tail waits for new records. Other scans read records that
- * exist.
- */
+/** The `maxWaitMs` of a fetch. Only a live tail needs a long poll, because other scans read existing records. */
 const LIVE_WAIT_MS = 1_000
 const SCAN_WAIT_MS = 100
 
 /** If all fetches of a partition fail or get no response for this time, the scan continues without the partition. */
 const MAX_FAILING_MS = 8_000
 
-/** Time between two requests for new partitions in a live tail. */
+/** How often a live tail checks for new partitions. */
 const LIVE_REFRESH_MS = 5_000
 
 /** Maximum memory of the rows that were read and not returned yet, for all partitions. */
-const MAX_WAITING_BYTES = 64 * 1024 * 1024
+const MAX_BUFFERED_BYTES = 64 * 1024 * 1024
 
 /** Maximum number of rows that were read and not returned yet, for all partitions. */
-const MAX_WAITING_ROWS = 100_000
+const MAX_BUFFERED_ROWS = 100_000
 
-/** A partition can buffer this multiple of (limit ÷ partition count), and at least `MIN_SHARE_ROWS` rows. */
-const SHARE_FACTOR = 4
-const MIN_SHARE_ROWS = 16
+/** A partition can buffer this multiple of (limit ÷ partition count), and at least `MIN_PARTITION_BUFFER_ROWS` rows. */
+const PARTITION_BUFFER_FACTOR = 4
+const MIN_PARTITION_BUFFER_ROWS = 16
 
 /** Additional offsets in the first window of a newest-first scan. With them, one window is usually enough. */
-const NEWEST_SLACK = 10
+const FIRST_WINDOW_EXTRA_OFFSETS = 10
 
 /** The parts of a client that a scan needs. */
 export type ScanSource = PlanSource & ConstructorParameters<typeof RecordReader>[0]
@@ -75,7 +72,7 @@ export interface ScanRunOptions {
   readonly onChange: () => void
   /** Creates the row of a record. Default: `rowOf`. */
   readonly toRow?: typeof rowOf
-  /** Masks the rows. Conditions compare the original records. */
+  /** Masks the rows. Filters still see the unmasked records. */
   readonly masker?: Masker | null
 }
 
@@ -89,24 +86,21 @@ export class ScanRun {
   readonly #reader: RecordReader
   readonly #matcher: RecordMatcher
   readonly #schemas: SchemaDecoders | null
-  readonly #decoded: DecodedRecord
+  readonly #decodedRecord: DecodedRecord
   readonly #onChange: () => void
   readonly #toRow: typeof rowOf
   readonly #masker: Masker | null
-  readonly #addExcerpt: ExcerptSource | null
+  readonly #addExcerpt: ExcerptAdder | null
   readonly #cursorOptions: CursorOptions
   readonly #cursors = new Map<PartitionReader, PartitionCursor>()
-  /**
-   * Partitions of a live tail that could not be read at its start, with their first offset. The offset is null if it is
-   * unknown.
-   */
+  /** Partitions that were unreadable when the scan started. The value is the start offset, or null if it is unknown. */
   readonly #latePartitions: Map<number, number | null>
   /** Late partitions whose offsets are being read. */
   readonly #openingPartitions = new Set<number>()
   readonly #client: ScanSource
   readonly #startMs: number
-  readonly #closing = new AbortController()
-  #turn = 0
+  readonly #closeController = new AbortController()
+  #rotationCount = 0
 
   constructor(options: ScanRunOptions, plan: ScanPlan) {
     const { input, clock, random } = options
@@ -116,13 +110,14 @@ export class ScanRun {
     this.#clock = clock
     this.#client = options.client
     this.#startMs = clock.nowMs()
-    const startOf = (partition: number) => plan.unread.find((range) => range.partition === partition)?.from
+    const startOf = (partition: number) =>
+      plan.deferredRanges.find((range) => range.partition === partition)?.from
     this.#latePartitions = new Map(
       plan.unreadable.map(({ partition }) => [partition, startOf(partition) ?? null]),
     )
     this.#matcher = new RecordMatcher(input)
     this.#schemas = options.schemas ?? null
-    this.#decoded = new DecodedRecord(input.formats, this.#schemas)
+    this.#decodedRecord = new DecodedRecord(input.formats, this.#schemas)
     this.#onChange = options.onChange
     this.#masker = options.masker ?? null
     this.#toRow = options.toRow ?? rowOf
@@ -140,10 +135,10 @@ export class ScanRun {
       onChange: options.onChange,
       onFailure: (partition, failure) => this.#handleFailure(partition, failure),
       ...(isLive
-        ? { refreshIntervalMs: LIVE_REFRESH_MS, onTopic: (topic) => this.#addPartitions(topic) }
+        ? { refreshIntervalMs: LIVE_REFRESH_MS, onTopicMetadata: (topic) => this.#addPartitions(topic) }
         : {}),
     })
-    for (const range of plan.ranges) this.#open(range)
+    for (const range of plan.ranges) this.#openCursor(range)
   }
 
   /** In the order of the partitions. */
@@ -151,7 +146,7 @@ export class ScanRun {
     return [...this.#cursors.values()]
   }
 
-  /** The partitions of a live tail that could not be read since its start. */
+  /** Returns true if the partition has been unreadable since the scan started. */
   isLate(partition: number): boolean {
     return this.#latePartitions.has(partition)
   }
@@ -164,7 +159,7 @@ export class ScanRun {
    * Starts the next fetches of a search, so that the brokers work while the scan tests records. Returns false for a scan
    * without conditions, which usually needs only its first response.
    */
-  fetchAhead(): boolean {
+  prefetch(): boolean {
     if (this.#matcher.isFiltering) this.#reader.advance()
     return this.#matcher.isFiltering
   }
@@ -174,30 +169,30 @@ export class ScanRun {
    * decoded.
    */
   advance(): boolean {
-    const untilMs = this.#clock.monotonicMs() + SLICE_MS
+    const deadlineMs = this.#clock.monotonicMs() + SLICE_MS
     const { cursors } = this
-    this.#turn += 1
+    this.#rotationCount += 1
     let hasMore = false
     for (let index = 0; index < cursors.length; index += 1) {
-      const cursor = cursors[(this.#turn + index) % cursors.length]
+      const cursor = cursors[(this.#rotationCount + index) % cursors.length]
       if (cursor === undefined) continue
       cursor.prepare()
-      if (!cursor.isHungry || !cursor.reader.isBuffered) continue
-      if (this.#clock.monotonicMs() < untilMs) this.#decode(cursor, untilMs)
-      cursor.finishWindow()
+      if (!cursor.needsMoreRows || !cursor.reader.hasBufferedBatches) continue
+      if (this.#clock.monotonicMs() < deadlineMs) this.#decode(cursor, deadlineMs)
+      cursor.closeWindowIfRead()
       cursor.prepare()
-      hasMore ||= cursor.isHungry && cursor.reader.isBuffered
+      hasMore ||= cursor.needsMoreRows && cursor.reader.hasBufferedBatches
     }
     this.#reader.advance()
     return hasMore
   }
 
   close(): void {
-    this.#closing.abort()
+    this.#closeController.abort()
     this.#reader.close()
   }
 
-  #open(range: ScanPlan['ranges'][number]): void {
+  #openCursor(range: ScanPlan['ranges'][number]): void {
     const { partition, from, to } = range
     const isLive = this.#input.from.type === 'live'
     const reader = this.#reader.open(
@@ -207,67 +202,76 @@ export class ScanRun {
     this.#cursors.set(reader, new PartitionCursor(range, reader, this.#cursorOptions))
   }
 
-  #decode(cursor: PartitionCursor, untilMs: number): void {
+  #decode(cursor: PartitionCursor, deadlineMs: number): void {
     try {
       this.#matcher.run(() => {
-        while (cursor.isHungry && cursor.reader.isBuffered && this.#clock.monotonicMs() < untilMs) {
-          this.#readRecords(cursor, untilMs)
+        while (
+          cursor.needsMoreRows &&
+          cursor.reader.hasBufferedBatches &&
+          this.#clock.monotonicMs() < deadlineMs
+        ) {
+          this.#readRecords(cursor, deadlineMs)
         }
       })
     } catch (error) {
       if (!(error instanceof KafkaError)) throw error
       const skipped = cursor.reader.skipBatch()
       if (skipped === null) throw error
-      const what = skipped.isPartlyReadable ? 'the rest of it was skipped' : 'it was skipped'
-      cursor.skip(skipped, `the batch cannot be decoded (${error.message}); ${what}`)
+      const consequence = skipped.isPartlyReadable ? 'the rest of it was skipped' : 'it was skipped'
+      cursor.skip(skipped, `the batch cannot be decoded (${error.message}); ${consequence}`)
     }
   }
 
   /** Reads until the time slice ends, the cursor is full, or the filter has excluded a batch. */
-  #readRecords(cursor: PartitionCursor, untilMs: number): void {
-    let records = 0
-    let bytes = 0
+  #readRecords(cursor: PartitionCursor, deadlineMs: number): void {
+    let recordsSinceCheck = 0
+    let bytesSinceCheck = 0
     let lastBatch: BatchHeader | null = null
     const { formats = AUTOMATIC_FORMATS } = this.#input
     const visit: RecordVisitor = (record, batch, isAborted) => {
-      const missing = this.#decoded.open(record)
-      if (missing !== null) {
-        this.#loadSchema(missing, cursor)
+      const missingSchema = this.#decodedRecord.open(record)
+      if (missingSchema !== null) {
+        this.#loadSchema(missingSchema, cursor)
         return 'again'
       }
       if (batch !== lastBatch) this.scannedBytes += batch.sizeBytes
       lastBatch = batch
-      records += 1
-      bytes += record.end - record.keyStart
+      recordsSinceCheck += 1
+      bytesSinceCheck += record.end - record.keyStart
       this.scannedRecords += 1
-      cursor.noteTimestamp(record.timestampMs)
-      const decodedRecord = this.#decoded.show(record)
+      cursor.trackTimestamp(record.timestampMs)
+      const decodedRecord = this.#decodedRecord.decodedView(record)
       if (this.#matcher.matches(decodedRecord, cursor.partition)) {
         this.matchedRecords += 1
         const { topicId, partition } = cursor.reader
-        const row = this.#toRow(record, batch, { topicId, partition, formats, textOf: this.#decoded.textOf })
-        if (!cursor.take(this.#completeRow(row, decodedRecord, isAborted))) return false
+        const row = this.#toRow(record, batch, {
+          topicId,
+          partition,
+          formats,
+          textOf: this.#decodedRecord.textOf,
+        })
+        if (!cursor.addRow(this.#completeRow(row, decodedRecord, isAborted))) return false
       }
-      if (records < CLOCK_CHECK_RECORDS && bytes < CLOCK_CHECK_BYTES) return true
-      records = 0
-      bytes = 0
-      return this.#clock.monotonicMs() < untilMs
+      if (recordsSinceCheck < CLOCK_CHECK_RECORDS && bytesSinceCheck < CLOCK_CHECK_BYTES) return true
+      recordsSinceCheck = 0
+      bytesSinceCheck = 0
+      return this.#clock.monotonicMs() < deadlineMs
     }
     const filter: BatchFilter = (batchBytes, batch) => {
-      if (this.#matcher.canMatch(batchBytes) || this.#decoded.canDiffer(batchBytes)) return true
+      if (this.#matcher.canMatch(batchBytes) || this.#decodedRecord.mayNeedDecoding(batchBytes)) return true
       this.scannedBytes += batch.sizeBytes
       this.scannedRecords += batch.recordCount
-      cursor.noteTimestamp(this.#isBackward ? batch.baseTimestampMs : batch.maxTimestampMs)
+      cursor.trackTimestamp(this.#isBackward ? batch.baseTimestampMs : batch.maxTimestampMs)
       return false
     }
     cursor.reader.read(visit, this.#matcher.isFiltering ? filter : undefined)
   }
 
-  /** Reads the other partitions until the schema is loaded. */
+  /** Pauses this partition until the schema is loaded. The scan continues with the other partitions. */
   #loadSchema(key: SchemaKey, cursor: PartitionCursor): void {
-    cursor.isWaiting = true
+    cursor.isWaitingForSchema = true
     void this.#schemas?.load(key).then(() => {
-      cursor.isWaiting = false
+      cursor.isWaitingForSchema = false
       this.#onChange()
     })
   }
@@ -296,7 +300,7 @@ export class ScanRun {
   }
 
   /**
-   * Opens the partitions that were added during a live tail, and the partitions that had no leader at its start. All
+   * Opens the partitions that were added during a live tail, and the partitions that initially had no leader. All
    * records of an added partition are new.
    */
   #addPartitions({ error, partitions }: TopicMetadata): void {
@@ -305,18 +309,18 @@ export class ScanRun {
     for (const metadata of partitions) {
       const { partition, leaderId } = metadata
       if (this.#latePartitions.has(partition)) {
-        if (leaderId >= 0 && !this.#openingPartitions.has(partition)) void this.#openLate(metadata)
+        if (leaderId >= 0 && !this.#openingPartitions.has(partition)) void this.#openLatePartition(metadata)
       } else if (!openPartitions.has(partition) && this.#input.partitions.length === 0) {
-        this.#open({ partition, from: 0, to: Number.MAX_SAFE_INTEGER })
+        this.#openCursor({ partition, from: 0, to: Number.MAX_SAFE_INTEGER })
       }
     }
   }
 
-  /** If the offsets cannot be read, the next metadata request tries again. */
-  async #openLate(metadata: TopicMetadata['partitions'][number]): Promise<void> {
+  /** If the offset lookup fails, the scan retries after the next metadata refresh. */
+  async #openLatePartition(metadata: TopicMetadata['partitions'][number]): Promise<void> {
     const { partition } = metadata
     this.#openingPartitions.add(partition)
-    const { signal } = this.#closing
+    const { signal } = this.#closeController
     const from = this.#latePartitions.get(partition) ?? null
     try {
       const latePartition = { input: this.#input, partition: metadata, startMs: this.#startMs }
@@ -326,7 +330,7 @@ export class ScanRun {
           : { partition, from, to: Number.MAX_SAFE_INTEGER }
       if (range === null || signal.aborted) return
       this.#latePartitions.delete(partition)
-      this.#open(range)
+      this.#openCursor(range)
     } catch (error) {
       if (!signal.aborted && !(error instanceof KafkaError)) throw error
     } finally {
@@ -341,13 +345,16 @@ export function isNewestFirst({ from, order }: Pick<ScanInput, 'from' | 'order'>
 }
 
 function cursorOptionsFor(input: ScanInput, partitionCount: number): CursorOptions {
-  const part = Math.ceil(Math.min(input.limit, MAX_WAITING_ROWS) / partitionCount)
+  const rowsPerPartition = Math.ceil(Math.min(input.limit, MAX_BUFFERED_ROWS) / partitionCount)
   return {
     direction: isNewestFirst(input) ? 'backward' : 'forward',
-    share: {
-      rows: Math.max(MIN_SHARE_ROWS, Math.min(input.limit, part * SHARE_FACTOR)),
-      bytes: Math.floor(MAX_WAITING_BYTES / partitionCount),
+    bufferLimit: {
+      rows: Math.max(
+        MIN_PARTITION_BUFFER_ROWS,
+        Math.min(input.limit, rowsPerPartition * PARTITION_BUFFER_FACTOR),
+      ),
+      bytes: Math.floor(MAX_BUFFERED_BYTES / partitionCount),
     },
-    window: part + NEWEST_SLACK,
+    windowSize: rowsPerPartition + FIRST_WINDOW_EXTRA_OFFSETS,
   }
 }

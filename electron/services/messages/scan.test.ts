@@ -11,40 +11,40 @@ import { clientOn, type FakePartition, INPUT, timeouts } from '../../testing/sca
 import { type ScanOptions, scan } from './scan.ts'
 
 /** A batch with a valid header and a payload that is not gzip. */
-function notGzip(batch: Buffer): Buffer {
-  const spoiled = Buffer.concat([batch.subarray(0, 61), Buffer.from('garbage')])
-  spoiled.writeInt32BE(spoiled.length - 12, 8)
-  spoiled.writeInt16BE(1, 21)
-  return signed(spoiled)
+function withInvalidGzip(batch: Buffer): Buffer {
+  const corruptBatch = Buffer.concat([batch.subarray(0, 61), Buffer.from('garbage')])
+  corruptBatch.writeInt32BE(corruptBatch.length - 12, 8)
+  corruptBatch.writeInt16BE(1, 21)
+  return withChecksum(corruptBatch)
 }
 
 /** A batch with fewer records than its header declares. */
-function cutRecords(batch: Buffer): Buffer {
-  const spoiled = Buffer.from(batch.subarray(0, batch.length - 4))
-  spoiled.writeInt32BE(spoiled.length - 12, 8)
-  return signed(spoiled)
+function withTruncatedRecords(batch: Buffer): Buffer {
+  const corruptBatch = Buffer.from(batch.subarray(0, batch.length - 4))
+  corruptBatch.writeInt32BE(corruptBatch.length - 12, 8)
+  return withChecksum(corruptBatch)
 }
 
 /** Recomputes the checksum. */
-function signed(batch: Buffer): Buffer {
+function withChecksum(batch: Buffer): Buffer {
   writeCrc(batch, 0, batch.length)
   return batch
 }
 
 const random = new SeededRandom(3)
 
-async function run(client: ScanOptions['client'], change: Partial<ScanInput>) {
+async function run(client: ScanOptions['client'], overrides: Partial<ScanInput>) {
   const clock = new ManualClock()
   const signal = new AbortController().signal
   const events: ScanEvent[] = []
-  let isOver = false
+  let isDone = false
   const reading = (async () => {
-    for await (const event of scan({ client, input: { ...INPUT, ...change }, clock, random, signal }))
+    for await (const event of scan({ client, input: { ...INPUT, ...overrides }, clock, random, signal }))
       events.push(event)
   })().finally(() => {
-    isOver = true
+    isDone = true
   })
-  for (let turn = 0; turn < 5_000 && !isOver; turn += 1) {
+  for (let turn = 0; turn < 5_000 && !isDone; turn += 1) {
     await nextTurn()
     clock.advance(10)
     if (clock.monotonicMs() % 8_000 < 10) for (const expire of timeouts.splice(0)) expire()
@@ -107,11 +107,11 @@ describe('a scan over several partitions', () => {
   it('merges the rows of a scan that starts at a timestamp or an offset', async () => {
     const partitions = topic()
     const middle = allTimes(partitions)[200] ?? 0
-    const timed = await run(clientOn(partitions), {
+    const fromTimestamp = await run(clientOn(partitions), {
       from: { type: 'timestamp', timestampMs: middle },
       limit: 40,
     })
-    expect(timed.times).toEqual(
+    expect(fromTimestamp.times).toEqual(
       allTimes(partitions)
         .filter((time) => time >= middle)
         .slice(0, 40),
@@ -170,7 +170,7 @@ describe('a scan over several partitions', () => {
   )
 
   it.each(['oldest', 'newest'] as const)(
-    'can be stopped and continued after any progress, %s first',
+    'can be stopped and continued after a progress event, %s first',
     async (order) => {
       const log = { timestamps: Array.from({ length: 3_000 }, (_, at) => at) }
       const client = clientOn([log, log])
@@ -194,10 +194,10 @@ describe('a scan over several partitions', () => {
   )
 
   it('ends at the limit when a thousand partitions have more records', async () => {
-    const many = Array.from({ length: 1_000 }, (_, partition) => ({
+    const manyPartitions = Array.from({ length: 1_000 }, (_, partition) => ({
       timestamps: [1, 2, 3, 4, 5].map((turn) => turn * 10_000 + partition),
     }))
-    const { names, reason, rest } = await run(clientOn(many), { order: 'newest', limit: 500 })
+    const { names, reason, rest } = await run(clientOn(manyPartitions), { order: 'newest', limit: 500 })
     expect(names).toHaveLength(500)
     expect(new Set(names).size).toBe(500)
     expect(reason).toBe('limit')
@@ -206,10 +206,10 @@ describe('a scan over several partitions', () => {
 
   it('buffers only a limited number of rows while it waits for other partitions', async () => {
     const reads = { count: 0 }
-    const long = Array.from({ length: 3 }, () => ({
+    const largePartitions = Array.from({ length: 3 }, () => ({
       timestamps: Array.from({ length: 50_000 }, (_, at) => at),
     }))
-    await run(clientOn(long, reads), { limit: 30 })
+    await run(clientOn(largePartitions, reads), { limit: 30 })
     expect(reads.count).toBeLessThan(60)
   })
 
@@ -225,11 +225,11 @@ describe('a scan over several partitions', () => {
 })
 
 describe('a partition that cannot be read', () => {
-  const fine = { timestamps: [10, 30, 50] }
+  const healthyPartition = { timestamps: [10, 30, 50] }
 
   it('is reported, and the other partitions are read', async () => {
     const error = new KafkaError('KAFKA_STORAGE_ERROR', 'The disk failed')
-    const { names, errors, reason } = await run(clientOn([fine, { timestamps: [20], error }]), {})
+    const { names, errors, reason } = await run(clientOn([healthyPartition, { timestamps: [20], error }]), {})
     expect(names).toEqual(['0@0', '0@1', '0@2'])
     expect(errors).toMatchObject([{ partition: 1, error: 'The disk failed' }])
     expect(reason).toBe('end')
@@ -239,7 +239,7 @@ describe('a partition that cannot be read', () => {
     'delays the other partitions only for a limited time if its leader does not respond, %s first',
     async (order) => {
       const silent = { timestamps: [20], leaderId: 2, isSilent: true }
-      const { names, errors, rest } = await run(clientOn([fine, silent]), { order })
+      const { names, errors, rest } = await run(clientOn([healthyPartition, silent]), { order })
       expect(names).toHaveLength(3)
       expect(errors).toMatchObject([{ partition: 1, error: 'The broker is silent' }])
       expect(rest).toEqual([{ partition: 1, from: 0, to: 1 }])
@@ -247,7 +247,7 @@ describe('a partition that cannot be read', () => {
   )
 
   it('is reported when it has no leader', async () => {
-    const { names, errors } = await run(clientOn([fine, { timestamps: [20], leaderId: -1 }]), {})
+    const { names, errors } = await run(clientOn([healthyPartition, { timestamps: [20], leaderId: -1 }]), {})
     expect(names).toHaveLength(3)
     expect(errors).toMatchObject([{ partition: 1 }])
   })
@@ -261,11 +261,11 @@ describe('decoding', () => {
       value: Buffer.from('x'),
     }))
     const batch = encodeBatch({ records, compression: 'gzip' })
-    const log = clientOn([{ timestamps: records.map(() => 1), spoil: () => batch }])
+    const log = clientOn([{ timestamps: records.map(() => 1), corrupt: () => batch }])
     let turns = 0
-    let isOver = false
-    const others = (async () => {
-      for (; !isOver; turns += 1) await nextTurn()
+    let isDone = false
+    const otherTask = (async () => {
+      for (; !isDone; turns += 1) await nextTurn()
     })()
     const input = { ...INPUT, filters: [{ ...searchFilter('x'), isNegated: true }] }
     const { signal } = new AbortController()
@@ -273,8 +273,8 @@ describe('decoding', () => {
     for await (const event of scan({ client: log, input, clock: new BusyClock(), random, signal })) {
       events.push(event)
     }
-    isOver = true
-    await others
+    isDone = true
+    await otherTask
     expect(events.findLast((event) => event.type === 'progress')).toMatchObject({ scannedRecords: 20_000 })
     expect(turns).toBeGreaterThan(20)
   })
@@ -282,62 +282,64 @@ describe('decoding', () => {
 
 describe('a batch that cannot be decoded', () => {
   const times = (count: number) => Array.from({ length: count }, (_, at) => at * 10)
-  const spoilAt =
+  const corruptAt =
     (...offsets: number[]) =>
     (batch: Buffer, base: number) =>
-      offsets.includes(base) ? notGzip(batch) : batch
+      offsets.includes(base) ? withInvalidGzip(batch) : batch
 
   it.each(['oldest', 'newest'] as const)(
     'is skipped and reported, and all other batches are read within a second, %s first',
     async (order) => {
-      const client = clientOn([{ timestamps: times(30), spoil: spoilAt(7) }, { timestamps: times(9) }])
-      const found = await run(client, { order })
-      expect(found.names).toHaveLength(30 - 7 + 9)
-      expect(found.names.filter((name) => /^0@(?:[7-9]|1[0-3])$/.test(name))).toEqual([])
-      expect(found.skipped).toMatchObject([{ partition: 0, batchCount: 1, offset: 7 }])
-      expect(found.skipped?.[0]?.reason).toMatch(/^the batch cannot be decoded \(.*gzip.*\); it was skipped$/)
-      expect(found).toMatchObject({ reason: 'end', rest: [], errors: [], scannedRecords: 32 })
-      expect(found.elapsedMs).toBeLessThan(1_000)
+      const client = clientOn([{ timestamps: times(30), corrupt: corruptAt(7) }, { timestamps: times(9) }])
+      const result = await run(client, { order })
+      expect(result.names).toHaveLength(30 - 7 + 9)
+      expect(result.names.filter((name) => /^0@(?:[7-9]|1[0-3])$/.test(name))).toEqual([])
+      expect(result.skipped).toMatchObject([{ partition: 0, batchCount: 1, offset: 7 }])
+      expect(result.skipped?.[0]?.reason).toMatch(
+        /^the batch cannot be decoded \(.*gzip.*\); it was skipped$/,
+      )
+      expect(result).toMatchObject({ reason: 'end', rest: [], errors: [], scannedRecords: 32 })
+      expect(result.elapsedMs).toBeLessThan(1_000)
     },
   )
 
   it('is skipped if its checksum is wrong', async () => {
-    const flipped = (batch: Buffer, base: number) => {
+    const flipLastBit = (batch: Buffer, base: number) => {
       if (base === 7) batch.writeUInt8(batch.readUInt8(batch.length - 1) ^ 1, batch.length - 1)
       return batch
     }
-    const found = await run(clientOn([{ timestamps: times(21), spoil: flipped }]), {
+    const result = await run(clientOn([{ timestamps: times(21), corrupt: flipLastBit }]), {
       from: { type: 'earliest' },
     })
-    expect(found.names).toHaveLength(21 - 7)
-    expect(found.skipped).toMatchObject([{ partition: 0, batchCount: 1, offset: 7 }])
-    expect(found.skipped?.[0]?.reason).toContain('checksum')
+    expect(result.names).toHaveLength(21 - 7)
+    expect(result.skipped).toMatchObject([{ partition: 0, batchCount: 1, offset: 7 }])
+    expect(result.skipped?.[0]?.reason).toContain('checksum')
   })
 
   it.each(['oldest', 'newest'] as const)(
     'does not stop the scan if no batch of the partition can be decoded, %s first',
     async (order) => {
-      const found = await run(clientOn([{ timestamps: times(700), spoil: notGzip }]), { order })
-      expect(found).toMatchObject({ names: [], reason: 'end', rest: [], scannedRecords: 0 })
-      expect(found.skipped).toMatchObject([{ partition: 0, batchCount: 100 }])
+      const result = await run(clientOn([{ timestamps: times(700), corrupt: withInvalidGzip }]), { order })
+      expect(result).toMatchObject({ names: [], reason: 'end', rest: [], scannedRecords: 0 })
+      expect(result.skipped).toMatchObject([{ partition: 0, batchCount: 100 }])
     },
   )
 
   it('returns its records before the malformed record', async () => {
-    const spoil = (batch: Buffer, base: number) => (base === 7 ? cutRecords(batch) : batch)
+    const corrupt = (batch: Buffer, base: number) => (base === 7 ? withTruncatedRecords(batch) : batch)
     for (const order of ['oldest', 'newest'] as const) {
-      const found = await run(clientOn([{ timestamps: times(21), spoil }]), { order })
-      expect(found.names).toHaveLength(20)
-      expect(found.skipped).toMatchObject([{ batchCount: 1, offset: 13 }])
-      expect(found.skipped?.[0]?.reason).toContain('the rest of it was skipped')
+      const result = await run(clientOn([{ timestamps: times(21), corrupt }]), { order })
+      expect(result.names).toHaveLength(20)
+      expect(result.skipped).toMatchObject([{ batchCount: 1, offset: 13 }])
+      expect(result.skipped?.[0]?.reason).toContain('the rest of it was skipped')
     }
   })
 
   it.each(['oldest', 'newest'] as const)(
-    'is counted once when a scan continues in parts, %s first',
+    'is counted once when a scan is resumed several times, %s first',
     async (order) => {
       const client = clientOn([
-        { timestamps: times(210), spoil: spoilAt(0, 35, 42, 105, 203) },
+        { timestamps: times(210), corrupt: corruptAt(0, 35, 42, 105, 203) },
         { timestamps: times(50) },
       ])
       let ranges: readonly ScanRange[] | undefined
@@ -363,7 +365,7 @@ describe('a batch that cannot be decoded', () => {
 
   it('does not stop a live tail', async () => {
     const timestamps: number[] = []
-    const log = clientOn([{ timestamps, spoil: spoilAt(7) }])
+    const log = clientOn([{ timestamps, corrupt: corruptAt(7) }])
     const fetchBatches: typeof log.fetchBatches = async (query) => {
       await nextTurn() // an empty response also takes time
       return log.fetchBatches(query)
@@ -391,12 +393,12 @@ describe('a batch that cannot be decoded', () => {
   })
 
   it('makes its partition fail if the end of the batch is unknown', async () => {
-    const spoil = (batch: Buffer) => {
+    const corrupt = (batch: Buffer) => {
       batch.writeInt8(9, 16) // an invalid magic byte
       return batch
     }
     const { names, errors, reason } = await run(
-      clientOn([{ timestamps: times(3), spoil }, { timestamps: times(3) }]),
+      clientOn([{ timestamps: times(3), corrupt }, { timestamps: times(3) }]),
       {},
     )
     expect(names).toHaveLength(3)

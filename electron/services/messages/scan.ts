@@ -11,13 +11,13 @@ import { type MergeOptions, takeMerged } from './scan-merge.ts'
 import { planScan, type ScanPlan } from './scan-ranges.ts'
 import { isNewestFirst, ScanRun, type ScanRunOptions } from './scan-run.ts'
 
-/** Minimum time between two events with rows, and between two events with progress. */
+/** Minimum intervals between `records` events and between `progress` events. */
 const ROWS_INTERVAL_MS = 50
 const PROGRESS_INTERVAL_MS = 250
 
 /**
- * A live tail starts with existing records. For this time, it waits for the records of all partitions, to sort them by
- * timestamp.
+ * A live tail first shows some existing records, its backlog. It waits at most this long for the backlog of all
+ * partitions, so that it can sort the records by timestamp.
  */
 const MAX_BACKLOG_WAIT_MS = 1_000
 
@@ -36,7 +36,7 @@ export async function* scan(options: ScanOptions): AsyncGenerator<ScanEvent> {
   const run = new ScanRun({ ...options, onChange: () => changes.notify() }, plan)
   try {
     yield* readRows(options, { run, plan, changes, startedAtMs })
-    const unfinishedCursors = run.cursors.filter(({ rest }) => rest !== null)
+    const unfinishedCursors = run.cursors.filter(({ remainingRange }) => remainingRange !== null)
     const isAtEnd =
       unfinishedCursors.every(({ hasFailed, rows }) => hasFailed && rows.length === 0) && !plan.isLimited
     yield {
@@ -49,18 +49,18 @@ export async function* scan(options: ScanOptions): AsyncGenerator<ScanEvent> {
   }
 }
 
-/** Returns the ranges after the returned rows. */
+/** Returns the offset ranges that a later scan must read to continue this one. */
 function remainingRanges(run: ScanRun, plan: ScanPlan): ScanRange[] {
   const { cursors } = run
   // A live tail opens unreadable partitions later. They then have a cursor.
   const openPartitions = new Set(cursors.map(({ partition }) => partition))
   return [
-    ...cursors.flatMap(({ rest }) => rest ?? []),
-    ...plan.unread.filter(({ partition }) => !openPartitions.has(partition) || plan.isLimited),
+    ...cursors.flatMap(({ remainingRange }) => remainingRange ?? []),
+    ...plan.deferredRanges.filter(({ partition }) => !openPartitions.has(partition) || plan.isLimited),
   ]
 }
 
-interface ScanParts {
+interface ScanState {
   readonly run: ScanRun
   readonly plan: ScanPlan
   readonly changes: ChangeNotifier
@@ -68,48 +68,51 @@ interface ScanParts {
 }
 
 /** Returns rows and progress until all records were read and returned, or until the limit is reached. */
-async function* readRows(options: ScanOptions, parts: ScanParts): AsyncGenerator<ScanEvent> {
+async function* readRows(options: ScanOptions, state: ScanState): AsyncGenerator<ScanEvent> {
   const { clock, signal, input } = options
-  const { run, changes } = parts
-  const order = mergeOrder(options)
-  let remaining = input.from.type === 'live' ? Number.POSITIVE_INFINITY : input.limit
-  let rowsAtMs = Number.NEGATIVE_INFINITY
-  let progressAtMs = Number.NEGATIVE_INFINITY
+  const { run, changes } = state
+  const mergeOptions = mergeOptionsFor(options)
+  let remainingRows = input.from.type === 'live' ? Number.POSITIVE_INFINITY : input.limit
+  let rowsSentAtMs = Number.NEGATIVE_INFINITY
+  let progressSentAtMs = Number.NEGATIVE_INFINITY
   while (!signal.aborted) {
-    if (run.fetchAhead()) await nextTurn() // sends the requests
+    if (run.prefetch()) await nextTurn() // sends the requests
     const hasMore = run.advance()
-    const isLast = !run.isReading // checked before the rows are taken, so that the last rows are returned
+    const hasReadAll = !run.isReading // checked before the rows are taken, so that the last rows are returned
     const nowMs = clock.monotonicMs()
-    let isOver = false
-    if (isLast || nowMs >= rowsAtMs + ROWS_INTERVAL_MS) {
-      const rows = takeMerged(run.cursors, { ...order, most: Math.min(remaining, MAX_ROWS_PER_EVENT) })
-      remaining -= rows.length
+    let isDone = false
+    if (hasReadAll || nowMs >= rowsSentAtMs + ROWS_INTERVAL_MS) {
+      const rows = takeMerged(run.cursors, {
+        ...mergeOptions,
+        maxRows: Math.min(remainingRows, MAX_ROWS_PER_EVENT),
+      })
+      remainingRows -= rows.length
       if (rows.length > 0) yield { type: 'records', records: rows }
-      if (rows.length > 0 && rows.length < MAX_ROWS_PER_EVENT) rowsAtMs = nowMs
-      isOver = remaining <= 0 || (isLast && rows.length === 0)
-      if (!isOver && rows.length === MAX_ROWS_PER_EVENT) {
+      if (rows.length > 0 && rows.length < MAX_ROWS_PER_EVENT) rowsSentAtMs = nowMs
+      isDone = remainingRows <= 0 || (hasReadAll && rows.length === 0)
+      if (!isDone && rows.length === MAX_ROWS_PER_EVENT) {
         await nextTurn()
         continue
       }
     }
-    if (isOver || nowMs >= progressAtMs + PROGRESS_INTERVAL_MS) {
-      progressAtMs = nowMs
-      yield progressOf(parts, options)
+    if (isDone || nowMs >= progressSentAtMs + PROGRESS_INTERVAL_MS) {
+      progressSentAtMs = nowMs
+      yield progressOf(state, options)
     }
-    if (isOver) return
-    if (hasMore || isLast) await nextTurn()
+    if (isDone) return
+    if (hasMore || hasReadAll) await nextTurn()
     else {
-      const rowsDueMs = rowsAtMs + ROWS_INTERVAL_MS
+      const rowsDueMs = rowsSentAtMs + ROWS_INTERVAL_MS
       const nextMs = Math.min(
         rowsDueMs > nowMs ? rowsDueMs : Number.POSITIVE_INFINITY,
-        progressAtMs + PROGRESS_INTERVAL_MS,
+        progressSentAtMs + PROGRESS_INTERVAL_MS,
       )
       await changes.wait(clock, Math.max(1, nextMs - nowMs), signal).catch(() => {}) // the loop checks the signal
     }
   }
 }
 
-function mergeOrder({ input, clock }: ScanOptions): Omit<MergeOptions, 'most'> {
+function mergeOptionsFor({ input, clock }: ScanOptions): Omit<MergeOptions, 'maxRows'> {
   const waitUntilMs = clock.monotonicMs() + MAX_BACKLOG_WAIT_MS
   return {
     direction: isNewestFirst(input) ? 'backward' : 'forward',
@@ -121,7 +124,7 @@ function mergeOrder({ input, clock }: ScanOptions): Omit<MergeOptions, 'most'> {
   }
 }
 
-function progressOf({ run, plan, startedAtMs }: ScanParts, { clock, input }: ScanOptions): ScanEvent {
+function progressOf({ run, plan, startedAtMs }: ScanState, { clock, input }: ScanOptions): ScanEvent {
   const isLive = input.from.type === 'live'
   return {
     type: 'progress',

@@ -100,7 +100,7 @@ function expectSameResult(decoder: Decoder, payload: Buffer, random: fc.Generato
   const matcher = new RecordMatcher({ filters: [filter], predicate: '' })
   const decoded = new DecodedRecord(undefined, { find: () => decoder })
   expect(decoded.open(record)).toBeNull()
-  expect(matcher.matches(decoded.show(record), 0)).toBe(matcher.matches(recordOf(shown), 0))
+  expect(matcher.matches(decoded.decodedView(record), 0)).toBe(matcher.matches(recordOf(shown), 0))
 }
 
 /** Number of bytes that are missing at the end of a payload. */

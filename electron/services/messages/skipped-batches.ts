@@ -12,35 +12,35 @@ export interface SkippedBatch {
 }
 
 export class SkippedBatchList {
-  #pending: SkippedBatch[] = []
-  #reported: SkippedBatches | null = null
+  #pendingBatches: SkippedBatch[] = []
+  #summary: SkippedBatches | null = null
 
   /** Number of batches that were not reported. */
   get pendingCount(): number {
-    return this.#pending.length
+    return this.#pendingBatches.length
   }
 
   add(batch: SkippedBatch): void {
-    this.#pending.push(batch)
+    this.#pendingBatches.push(batch)
   }
 
   /** Removes batches that end before `offset`, because the scan reads them again. */
-  forgetBefore(offset: number): void {
-    this.#pending = this.#pending.filter(({ lastOffset }) => lastOffset >= offset)
+  removeBefore(offset: number): void {
+    this.#pendingBatches = this.#pendingBatches.filter(({ lastOffset }) => lastOffset >= offset)
   }
 
   /** Adds the batches for which `isBehindScanPosition` returns true to the report. Returns the report. */
   report(isBehindScanPosition: (batch: SkippedBatch) => boolean): SkippedBatches | null {
-    if (this.#pending.length === 0) return this.#reported
-    const passedBatches = this.#pending.filter(isBehindScanPosition)
+    if (this.#pendingBatches.length === 0) return this.#summary
+    const passedBatches = this.#pendingBatches.filter(isBehindScanPosition)
     const [first] = passedBatches
-    if (first === undefined) return this.#reported
-    this.#pending = this.#pending.filter((batch) => !isBehindScanPosition(batch))
-    this.#reported = {
-      batchCount: (this.#reported?.batchCount ?? 0) + passedBatches.length,
-      offset: this.#reported?.offset ?? first.offset,
-      reason: this.#reported?.reason ?? first.reason,
+    if (first === undefined) return this.#summary
+    this.#pendingBatches = this.#pendingBatches.filter((batch) => !isBehindScanPosition(batch))
+    this.#summary = {
+      batchCount: (this.#summary?.batchCount ?? 0) + passedBatches.length,
+      offset: this.#summary?.offset ?? first.offset,
+      reason: this.#summary?.reason ?? first.reason,
     }
-    return this.#reported
+    return this.#summary
   }
 }

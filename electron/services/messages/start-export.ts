@@ -1,4 +1,4 @@
-/** Exports records as a job of the app. */
+/** Exports records in a background job. */
 import path from 'node:path'
 import type { Clock } from '#broker/base/clock'
 import type { ExportInput } from '#contract/messages'
@@ -9,7 +9,7 @@ import type { ExportProgress } from './export-records.ts'
 import { PauseGate } from './pause-gate.ts'
 import type { RecordsService } from './records-service.ts'
 
-export interface ExportParts {
+export interface ExportDependencies {
   readonly jobs: Pick<JobRunner, 'start'>
   readonly records: Pick<RecordsService, 'export'>
   readonly clock: Pick<Clock, 'nowMs'>
@@ -19,41 +19,43 @@ export interface ExportParts {
 /** @throws AppError invalid-input for a folder that is not absolute. */
 export function startExport(
   { folder, format, scan }: ExportInput,
-  { jobs, records, clock, address }: ExportParts,
+  { jobs, records, clock, address }: ExportDependencies,
 ): { readonly jobId: string; readonly filePath: string } {
   const filePath = exportFilePath({ folder, name: scan.topic, format, nowMs: clock.nowMs() })
-  const pause = new PauseGate()
+  const pauseGate = new PauseGate()
   const { id } = jobs.start({
     connectionId: scan.connectionId,
     title: `Export ${scan.topic} to ${path.basename(filePath)}`,
     run: async ({ signal, report }) => {
-      let last: ExportProgress | null = null
+      let lastProgress: ExportProgress | null = null
       for await (const progress of records.export(
         { ...address, input: scan, format, filePath },
         { signal },
       )) {
-        last = progress
+        lastProgress = progress
         const { done, total } = progress
-        report({ done, total, unit: 'records', isPaused: pause.isPaused })
-        if (!pause.isPaused) continue
-        await pause.whenResumed(signal)
+        report({ done, total, unit: 'records', isPaused: pauseGate.isPaused })
+        if (!pauseGate.isPaused) continue
+        await pauseGate.whenResumed(signal)
         report({ done, total, unit: 'records', isPaused: false })
       }
-      return resultText(last, { filePath, isStopped: signal.aborted })
+      return resultText(lastProgress, { filePath, isStopped: signal.aborted })
     },
-    setPaused: (isPaused) => pause.set(isPaused),
+    setPaused: (isPaused) => pauseGate.setPaused(isPaused),
   })
   return { jobId: id, filePath }
 }
 
 function resultText(
-  last: ExportProgress | null,
+  lastProgress: ExportProgress | null,
   { filePath, isStopped }: { readonly filePath: string; readonly isStopped: boolean },
 ): string {
   if (isStopped) return `Stopped. The records that were written are in ${filePath}.`
-  const missing = last?.failedPartitions ?? []
+  const failedPartitions = lastProgress?.failedPartitions ?? []
   const failureNote =
-    missing.length === 0 ? '' : ` Partitions ${missing.join(', ')} could not be read completely.`
-  const count = last?.recordCount ?? 0
+    failedPartitions.length === 0
+      ? ''
+      : ` Partitions ${failedPartitions.join(', ')} could not be read completely.`
+  const count = lastProgress?.recordCount ?? 0
   return `${count} ${count === 1 ? 'record' : 'records'} written to ${filePath}.${failureNote}`
 }

@@ -1,6 +1,6 @@
 import vm from 'node:vm'
 
-/** The task did not finish in time. Its effects so far remain. */
+/** The task did not finish in time. Its side effects are not undone. */
 export class TimeLimitError extends Error {
   constructor() {
     super('The task took too long')
@@ -14,7 +14,7 @@ export class TimeLimit {
   readonly #context = vm.createContext(this.#sandbox)
   readonly #script = new vm.Script('run()')
 
-  /** Runs `task` for at most `limitMs`. @throws TimeLimitError; what the task throws. */
+  /** Runs `task` for at most `limitMs`. @throws TimeLimitError, or any error from the task. */
   run(limitMs: number, task: () => void): void {
     this.#sandbox.run = task
     try {

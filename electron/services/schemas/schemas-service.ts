@@ -16,14 +16,14 @@ export function createSchemasService(
   access: ClusterAccess,
   thread: ServiceThread<typeof schemasContract>,
 ): Schemas {
-  const call = <Input extends { readonly connectionId: ConnectionId }>(input: Input) => ({
+  const withAddress = <Input extends { readonly connectionId: ConnectionId }>(input: Input) => ({
     ...access.address(input.connectionId),
     input,
   })
   const client = async () => (await thread.client()).schemas
   const readerFor = createReaderCache()
   return {
-    // The list parses no schemas, so it does not wait for the thread to start.
+    // `list` does not parse schemas, so it does not need the worker thread.
     list: async ({ connectionId, withDeleted }, { signal }) => {
       const address = access.address(connectionId)
       const reader = readerFor(address)
@@ -33,13 +33,14 @@ export function createSchemasService(
       ])
       return { subjects, compatibility, url: address.schemaRegistry?.url ?? '' }
     },
-    details: async (input, context) => (await client()).details(call(input), context),
-    search: async (input, context) => (await client()).search(call(input), context),
-    versions: async (input, context) => (await client()).versions(call(input), context),
-    compare: async (input, context) => (await client()).compare(call(input), context),
-    usage: async (input, context) => (await client()).usage(call(input), context),
-    check: async (input, context) => (await client()).check(call(input), context),
-    impact: (input, context) => thread.stream(context, ({ schemas }) => schemas.impact(call(input), context)),
-    sample: async (input, context) => (await client()).sample(call(input), context),
+    details: async (input, context) => (await client()).details(withAddress(input), context),
+    search: async (input, context) => (await client()).search(withAddress(input), context),
+    versions: async (input, context) => (await client()).versions(withAddress(input), context),
+    compare: async (input, context) => (await client()).compare(withAddress(input), context),
+    usage: async (input, context) => (await client()).usage(withAddress(input), context),
+    check: async (input, context) => (await client()).check(withAddress(input), context),
+    impact: (input, context) =>
+      thread.stream(context, ({ schemas }) => schemas.impact(withAddress(input), context)),
+    sample: async (input, context) => (await client()).sample(withAddress(input), context),
   }
 }

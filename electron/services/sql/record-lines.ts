@@ -25,7 +25,7 @@ export interface LineOptions {
   readonly formats: PayloadFormats
   /** Masks records before DuckDB receives them, so no expression can reveal a hidden value. */
   readonly masker: Masker | null
-  /** Null accepts all keys. */
+  /** The record keys to include, or null for all keys. */
   readonly keys: readonly string[] | null
   readonly needsValues: boolean
   /** The bytes are valid only during the call. */
@@ -94,7 +94,7 @@ export class RecordLines {
     const bytes = record.key()
     const decoded =
       bytes !== null && formats.key !== 'auto'
-        ? decodeSelected(bytes, formats.key, masker)
+        ? decodeWithFormat(bytes, formats.key, masker)
         : payload && decodeWithSchema(payload, this.#options.schemas?.find(payload.key) ?? NO_REGISTRY)
     if (decoded === null || 'reason' in decoded) return textOf(bytes, masker)
     const text =
@@ -108,7 +108,7 @@ export class RecordLines {
       const { formats, masker } = this.#options
       if (bytes === null) return null
       if (formats.value === 'auto') return isUtf8(bytes) ? bytes : NO_SCHEMA_ID
-      const selected = decodeSelected(bytes, formats.value, masker)
+      const selected = decodeWithFormat(bytes, formats.value, masker)
       return 'text' in selected ? Buffer.from(selected.text) : selected
     }
     const decoder = this.#options.schemas?.find(payload.key) ?? NO_REGISTRY
@@ -136,7 +136,7 @@ export class RecordLines {
   }
 }
 
-function decodeSelected(
+function decodeWithFormat(
   bytes: Buffer,
   format: Exclude<PayloadFormat, 'auto'>,
   masker: Masker | null,

@@ -27,13 +27,13 @@ export interface FilterFieldProps {
     readonly predicate?: string
     readonly scope?: SearchScope
   }) => void
-  readonly onLeave: () => void
+  readonly onFocusRows: () => void
 }
 
 const parseCode = (stored: unknown) => (typeof stored === 'string' ? stored : null)
 
 export function FilterField(props: FilterFieldProps) {
-  const { conditions, isCaseSensitive, predicate, problem, onChange, onLeave } = props
+  const { conditions, isCaseSensitive, predicate, problem, onChange, onFocusRows } = props
   /** The typed JavaScript condition. Null while its input is closed. It is kept after a reload. */
   const [code, setCode] = usePageState<string | null>('filter.code', null, parseCode)
   const isCode = code !== null
@@ -45,7 +45,7 @@ export function FilterField(props: FilterFieldProps) {
     getSamples: props.getSamples,
     hasNewest: props.texts.newest !== null,
     onChange,
-    onLeave,
+    onFocusRows,
   })
   const isOpen = isFocused && !isCode && input.suggestions.length > 0
   return (

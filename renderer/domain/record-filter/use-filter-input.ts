@@ -22,7 +22,7 @@ export interface FilterInputOptions {
     readonly scope?: SearchScope
   }) => void
   /** Moves the focus to the rows. */
-  readonly onLeave: () => void
+  readonly onFocusRows: () => void
 }
 
 export interface FilterInput {
@@ -54,7 +54,7 @@ export function useFilterInput({
   getSamples,
   hasNewest,
   onChange,
-  onLeave,
+  onFocusRows,
 }: FilterInputOptions): FilterInput {
   const input = useRef<HTMLInputElement>(null)
   const [{ text, edited }, setTyped] = usePageState('filter.typed', NOTHING_TYPED, parseInputState)
@@ -113,7 +113,7 @@ export function useFilterInput({
       if (predicate !== '') onChange({ predicate: '' })
       else if (conditions.length > 0) remove(conditions.length - 1)
     },
-    onLeave,
+    onFocusRows,
   })
   return { text, setText, edited, edit, remove, groups, suggestions, activeIndex, accept, onKeyDown, input }
 }
@@ -126,7 +126,7 @@ interface KeyActions {
   readonly accept: (suggestion: Suggestion) => void
   readonly clear: () => void
   readonly removeLast: () => void
-  readonly onLeave: () => void
+  readonly onFocusRows: () => void
 }
 
 /**
@@ -146,7 +146,7 @@ function keyHandler(actions: KeyActions): (event: KeyboardEvent<HTMLInputElement
     } else if (suggestions.length === 0) {
       if (event.key !== 'ArrowDown' && event.key !== 'Enter') return
       event.preventDefault()
-      if (text.trim() === '') actions.onLeave()
+      if (text.trim() === '') actions.onFocusRows()
     } else {
       const chosen = chosenSuggestion(event, suggestions, activeIndex)
       if (chosen !== undefined) actions.accept(chosen)

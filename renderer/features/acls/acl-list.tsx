@@ -88,7 +88,7 @@ export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListP
                   width={240}
                   value={filter}
                   onChange={setFilter}
-                  onLeave={() => table.current?.focus()}
+                  onFocusRows={() => table.current?.focus()}
                 />
                 {selectedAcls.length === 0 ? (
                   <Segmented

@@ -50,7 +50,7 @@ export function AppliedView({ lines }: { readonly lines: readonly AppliedLine[] 
               key={result.target}
               preview={preview}
               isMuted={isUndone}
-              mark={
+              leading={
                 <StateDot isLabelHidden tone={isDone ? 'good' : 'bad'} label={isDone ? 'Done' : 'Failed'} />
               }
               note={

@@ -7,12 +7,12 @@ import { StateDot } from '../../ui/badge.tsx'
 export interface ChangeLineProps {
   readonly preview: ChangePreview
   /** On the left: a check box or the result. */
-  readonly mark: ReactNode
-  /** The consequence, the result or the problem. */
+  readonly leading: ReactNode
+  /** Text after the values: the expected effect, the result or an error. */
   readonly note: string
   readonly tone: 'notice' | 'bad' | null
   readonly isMuted?: boolean
-  /** A field in place of the values. */
+  /** An input that replaces the old and new values during editing. */
   readonly editor?: ReactNode
   /** Actions on the right. */
   readonly children?: ReactNode
@@ -20,11 +20,11 @@ export interface ChangeLineProps {
 
 /** One change, with its object, property, values and consequence. */
 export function ChangeLine(props: ChangeLineProps) {
-  const { preview, mark, note, tone, isMuted, editor, children } = props
+  const { preview, leading, note, tone, isMuted, editor, children } = props
   const isDeletion = preview.after === null
   return (
     <li className={cx('change-line', isMuted === true && 'muted')}>
-      {mark}
+      {leading}
       <span className="mono truncate" title={preview.objectName}>
         {preview.objectName}
       </span>

@@ -30,7 +30,7 @@ export function PlanLines({ lines, ready, onTick }: PlanLinesProps) {
             key={target}
             preview={preview}
             isMuted={problem !== null && !isEdited}
-            mark={
+            leading={
               <Checkbox
                 ariaLabel={`Apply ${preview.action} on ${preview.objectName}`}
                 isChecked={ready.includes(line)}

@@ -51,7 +51,7 @@ export function GroupChangeDialog({ groupId, change, onClose }: GroupChangeDialo
       title={title}
       confirmLabel={label}
       isDanger
-      {...(guard === 'typed' ? { typedName: groupId } : {})}
+      {...(guard === 'typed' ? { nameToType: groupId } : {})}
       isBusy={mutation.isPending}
       problem={mutation.isError ? errorMessage(mutation.error) : null}
       onCancel={onClose}

@@ -84,7 +84,7 @@ export function GroupsPage() {
             placeholder="Filter by id, state:empty, lag:>0, topic:orders"
             value={filterText}
             onChange={setFilterText}
-            onLeave={() => table.current?.focus()}
+            onFocusRows={() => table.current?.focus()}
             problem={filter.problem}
           />
           <ColumnsButton columns={groupColumns} memory={memory} />

@@ -32,8 +32,8 @@ export interface GroupActions {
 
 /** Returns menu entries for a group. The group list and the group page use them. */
 export function useGroupActions(onDeleted?: () => void): GroupActions {
-  const [cloned, setCloned] = useState<Pick<GroupActionTarget, 'groupId' | 'topics'> | null>(null)
-  const [deleted, setDeleted] = useState<Pick<GroupActionTarget, 'groupId' | 'kind'> | null>(null)
+  const [groupToClone, setGroupToClone] = useState<Pick<GroupActionTarget, 'groupId' | 'topics'> | null>(null)
+  const [groupToDelete, setGroupToDelete] = useState<Pick<GroupActionTarget, 'groupId' | 'kind'> | null>(null)
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
   const { readOnlyReason } = useGuardedAction()
@@ -60,7 +60,7 @@ export function useGroupActions(onDeleted?: () => void): GroupActions {
             id: 'clone',
             label: 'Clone group…',
             icon: <CopyPlus size={14} />,
-            onSelect: () => setCloned({ groupId, topics }),
+            onSelect: () => setGroupToClone({ groupId, topics }),
           },
         ]),
     readOnlyReason !== null
@@ -71,7 +71,7 @@ export function useGroupActions(onDeleted?: () => void): GroupActions {
           icon: <Trash2 size={14} />,
           isDanger: true,
           disabledReason: deletionProblem(state, memberCount),
-          onSelect: () => setDeleted({ groupId, kind }),
+          onSelect: () => setGroupToDelete({ groupId, kind }),
         },
   ]
   return {
@@ -94,11 +94,13 @@ export function useGroupActions(onDeleted?: () => void): GroupActions {
     ],
     dialogs: (
       <>
-        {cloned !== null && <NewGroupDialog source={cloned} onClose={() => setCloned(null)} />}
-        {deleted !== null && (
+        {groupToClone !== null && (
+          <NewGroupDialog source={groupToClone} onClose={() => setGroupToClone(null)} />
+        )}
+        {groupToDelete !== null && (
           <DeleteGroupDialog
-            {...deleted}
-            onClose={() => setDeleted(null)}
+            {...groupToDelete}
+            onClose={() => setGroupToDelete(null)}
             {...(onDeleted === undefined ? {} : { onDeleted })}
           />
         )}
@@ -131,7 +133,7 @@ function DeleteGroupDialog({ groupId, kind, onClose, onDeleted }: DeleteGroupDia
       title={kind === 'share' ? 'Delete share group' : 'Delete consumer group'}
       confirmLabel="Delete group"
       isDanger
-      {...(groupId === '' ? {} : { typedName: groupId })}
+      {...(groupId === '' ? {} : { nameToType: groupId })}
       isBusy={deletion.isPending}
       problem={deletion.isError ? errorMessage(deletion.error) : null}
       onCancel={onClose}

@@ -351,7 +351,7 @@ function ResetDialog({
       title="Delete all data of the local cluster"
       confirmLabel="Delete all data"
       isDanger
-      typedName={status.clusterId ?? ''}
+      nameToType={status.clusterId ?? ''}
       isBusy={reset.isPending}
       problem={reset.isError ? errorMessage(reset.error) : null}
       onCancel={onClose}

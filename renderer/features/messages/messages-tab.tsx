@@ -62,7 +62,7 @@ export function MessagesTab(props: MessagesTabProps) {
           setJustSent(null)
           refresh()
         }}
-        onLeave={() => grid.current?.focus()}
+        onFocusRows={() => grid.current?.focus()}
       />
       <SplitPane
         label="Resize producing"

@@ -19,16 +19,16 @@ export interface MessagesToolbarProps extends TopicTabProps {
   readonly messages: Messages
   readonly onRefresh: () => void
   /** Moves the focus to the rows. */
-  readonly onLeave: () => void
+  readonly onFocusRows: () => void
 }
 
 /** The filter, the range, the options, and the buttons Refresh and Live. */
 export function MessagesToolbar(props: MessagesToolbarProps) {
-  const { messages, topic, partitionCount, onLeave } = props
+  const { messages, topic, partitionCount, onFocusRows } = props
   const { view, change, scan, problem } = messages
-  const conditionProblem =
+  const filterError =
     scan.state === 'failed' && scan.error?.code === 'invalid-input' ? scan.error.message : null
-  const shownProblem = problem ?? conditionProblem
+  const shownProblem = problem ?? filterError
   return (
     <>
       <div className="page-toolbar messages-toolbar">
@@ -38,7 +38,7 @@ export function MessagesToolbar(props: MessagesToolbarProps) {
           texts={searchTexts(useSearchCost(messages))}
           problem={shownProblem}
           onChange={change}
-          onLeave={onLeave}
+          onFocusRows={onFocusRows}
         />
         <RangeButton
           topic={topic}
@@ -65,7 +65,7 @@ export function MessagesToolbar(props: MessagesToolbarProps) {
       {shownProblem !== null && (
         <p className="filter-problem" role="alert">
           {shownProblem}
-          {conditionProblem !== null && scan.staleRows.length > 0 && ' The list shows the earlier records.'}
+          {filterError !== null && scan.staleRows.length > 0 && ' The list shows the earlier records.'}
         </p>
       )}
     </>

@@ -8,7 +8,7 @@ import { Badge, StateDot, type StateDotProps } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
 import { PageScroll } from '../../ui/page.tsx'
-import { type Board, formatMoment } from './board.ts'
+import { type ChartContext, formatMoment } from './chart-context.ts'
 import { formatValue } from './metric-value.ts'
 import { WebhookDialog } from './webhook-dialog.tsx'
 
@@ -26,7 +26,13 @@ const SILENCES = [
 ] as const
 
 /** The rules and the history of their alerts. */
-export function AlertsView({ listing, board }: { readonly listing: AlertListing; readonly board: Board }) {
+export function AlertsView({
+  listing,
+  chartContext,
+}: {
+  readonly listing: AlertListing
+  readonly chartContext: ChartContext
+}) {
   const { rules, history, webhook } = listing
   const [isEditingWebhook, setIsEditingWebhook] = useState(false)
   return (
@@ -41,7 +47,7 @@ export function AlertsView({ listing, board }: { readonly listing: AlertListing;
         <Button onClick={() => setIsEditingWebhook(true)}>
           {webhook === null ? 'Add webhook' : `Webhook: ${webhook.host}`}
         </Button>
-        <Button variant="primary" onClick={() => board.editRule({})}>
+        <Button variant="primary" onClick={() => chartContext.editRule({})}>
           Add rule
         </Button>
       </div>
@@ -63,7 +69,7 @@ export function AlertsView({ listing, board }: { readonly listing: AlertListing;
         </thead>
         <tbody>
           {rules.map((rule) => (
-            <RuleRow key={rule.id} rule={rule} board={board} />
+            <RuleRow key={rule.id} rule={rule} chartContext={chartContext} />
           ))}
         </tbody>
       </table>
@@ -80,7 +86,11 @@ export function AlertsView({ listing, board }: { readonly listing: AlertListing;
         </thead>
         <tbody>
           {history.map((alert) => (
-            <HistoryRow key={`${alert.ruleId} ${alert.startedAtMs}`} alert={alert} board={board} />
+            <HistoryRow
+              key={`${alert.ruleId} ${alert.startedAtMs}`}
+              alert={alert}
+              chartContext={chartContext}
+            />
           ))}
           {history.length === 0 && (
             <tr>
@@ -96,10 +106,16 @@ export function AlertsView({ listing, board }: { readonly listing: AlertListing;
   )
 }
 
-function RuleRow({ rule, board }: { readonly rule: AlertListing['rules'][number]; readonly board: Board }) {
+function RuleRow({
+  rule,
+  chartContext,
+}: {
+  readonly rule: AlertListing['rules'][number]
+  readonly chartContext: ChartContext
+}) {
   const { title = '', unit = 'count' } = metricDefinitionOf(rule.metric) ?? {}
   const save = (change: Partial<AlertRule>) =>
-    board.run(({ client, connectionId }) =>
+    chartContext.run(({ client, connectionId }) =>
       client.metrics.saveRule({ connectionId, rule: { ...rule, ...change } }),
     )
   const isSilenced = rule.silencedUntilMs > nowMs()
@@ -109,7 +125,9 @@ function RuleRow({ rule, board }: { readonly rule: AlertListing['rules'][number]
       <td>
         <div className="row">
           <StateDot {...STATES[rule.state]} />
-          {isSilenced && <Badge>Silenced until {formatMoment(rule.silencedUntilMs, board.timeZone)}</Badge>}
+          {isSilenced && (
+            <Badge>Silenced until {formatMoment(rule.silencedUntilMs, chartContext.timeZone)}</Badge>
+          )}
         </div>
       </td>
       <td>
@@ -123,7 +141,7 @@ function RuleRow({ rule, board }: { readonly rule: AlertListing['rules'][number]
         <MenuButton
           position="bottom-end"
           entries={[
-            { id: 'edit', label: 'Edit…', onSelect: () => board.editRule(rule) },
+            { id: 'edit', label: 'Edit…', onSelect: () => chartContext.editRule(rule) },
             ...(isSilenced
               ? [{ id: 'resume', label: 'End the silence', onSelect: () => save({ silencedUntilMs: 0 }) }]
               : SILENCES.map(([ms, label]) => ({
@@ -142,7 +160,7 @@ function RuleRow({ rule, board }: { readonly rule: AlertListing['rules'][number]
               label: 'Delete',
               isDanger: true,
               onSelect: () =>
-                board.run(({ client, connectionId }) =>
+                chartContext.run(({ client, connectionId }) =>
                   client.metrics.deleteRule({ connectionId, id: rule.id }),
                 ),
             },
@@ -155,12 +173,12 @@ function RuleRow({ rule, board }: { readonly rule: AlertListing['rules'][number]
   )
 }
 
-function HistoryRow({ alert, board }: { readonly alert: Alert; readonly board: Board }) {
+function HistoryRow({ alert, chartContext }: { readonly alert: Alert; readonly chartContext: ChartContext }) {
   const { startedAtMs, endedAtMs, subject } = alert
   return (
     <tr>
       <th scope="row">{alert.name}</th>
-      <td>{formatMoment(startedAtMs, board.timeZone)}</td>
+      <td>{formatMoment(startedAtMs, chartContext.timeZone)}</td>
       <td>
         {endedAtMs === null ? (
           <StateDot {...STATES.firing} />

@@ -6,7 +6,7 @@ import { copyText } from '../../lib/clipboard.ts'
 import { saveFile } from '../../lib/save-file.ts'
 import { TimeSeriesTable } from '../../ui/charts/time-series-table.tsx'
 import { MenuButton, type MenuEntry } from '../../ui/menu.tsx'
-import type { Board } from './board.ts'
+import type { ChartContext } from './chart-context.ts'
 import { chartPicture } from './chart-picture.ts'
 import { type Chart, titleOf } from './dashboards.ts'
 import { csvOf } from './exports.ts'
@@ -15,7 +15,7 @@ import type { ChartData } from './use-chart-data.ts'
 
 interface ChartMenuProps {
   readonly chart: Chart
-  readonly board: Board
+  readonly chartContext: ChartContext
   /** Undefined without samples. */
   readonly data: ChartData | undefined
   readonly rule: AlertRule | undefined
@@ -23,19 +23,20 @@ interface ChartMenuProps {
 }
 
 /** The chart title, which opens the chart's menu. */
-export function ChartMenu({ chart, board, data, rule, plot }: ChartMenuProps) {
+export function ChartMenu({ chart, chartContext, data, rule, plot }: ChartMenuProps) {
   const [isTableOpen, setIsTableOpen] = useState(false)
   const { definition, item } = chart
   const title = titleOf(chart)
   const fileName = title.toLowerCase().replace(/\W+/g, '-')
-  const isPinned = board.status?.pins.some((pin) => pin.chart === chart.id && pin.item === item) ?? false
+  const isPinned =
+    chartContext.status?.pins.some((pin) => pin.chart === chart.id && pin.item === item) ?? false
   const disabledReason = data === undefined ? 'The chart has no samples.' : null
   const entries: MenuEntry[] = [
     {
       id: 'pin',
       label: isPinned ? 'Unpin' : 'Pin',
       onSelect: () =>
-        board.run(({ client, connectionId }) =>
+        chartContext.run(({ client, connectionId }) =>
           client.metrics.pin({ connectionId, pin: { chart: chart.id, item }, isPinned: !isPinned }),
         ),
     },
@@ -43,7 +44,7 @@ export function ChartMenu({ chart, board, data, rule, plot }: ChartMenuProps) {
       id: 'alert',
       label: rule === undefined ? 'Add alert rule…' : 'Edit alert rule…',
       onSelect: () =>
-        board.editRule(
+        chartContext.editRule(
           rule ?? {
             metric: chart.queries[0]?.metric ?? '',
             item,
@@ -57,7 +58,7 @@ export function ChartMenu({ chart, board, data, rule, plot }: ChartMenuProps) {
       id: 'promql',
       label: 'Copy as PromQL',
       onSelect: () =>
-        board.run(async ({ client }) => {
+        chartContext.run(async ({ client }) => {
           const text = (await client.metrics.promql({ queries: [...chart.queries] })).join('\n').trim()
           if (text === '') throw new AppError('unsupported', `Prometheus has no series for “${title}”.`)
           if (!(await copyText(text)))
@@ -69,9 +70,9 @@ export function ChartMenu({ chart, board, data, rule, plot }: ChartMenuProps) {
       label: 'Save as PNG',
       disabledReason,
       onSelect: () =>
-        board.run(async () => {
+        chartContext.run(async () => {
           if (plot.current !== null && data !== undefined)
-            saveFile(`${fileName}.png`, await chartPicture(plot.current, { ...board, title, data }))
+            saveFile(`${fileName}.png`, await chartPicture(plot.current, { ...chartContext, title, data }))
         }),
     },
     {
@@ -94,7 +95,7 @@ export function ChartMenu({ chart, board, data, rule, plot }: ChartMenuProps) {
           label={title}
           unit="value"
           data={data}
-          timeZone={board.timeZone}
+          timeZone={chartContext.timeZone}
           format={(value) => formatValue(value, definition.unit)}
           onClose={() => setIsTableOpen(false)}
         />

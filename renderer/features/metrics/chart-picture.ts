@@ -1,7 +1,7 @@
 import { AppError } from '#contract/errors'
 import { formatDate, zoneLabel } from '../../lib/format-time.ts'
 import { timeTicks, VALUE_AXIS_WIDTH } from '../../ui/charts/axis.ts'
-import { type Board, percentOf } from './board.ts'
+import { type ChartContext, percentOf } from './chart-context.ts'
 import type { ChartData } from './use-chart-data.ts'
 
 const SCALE = 2
@@ -17,7 +17,7 @@ export async function chartPicture(
     data,
     range,
     timeZone,
-  }: Pick<Board, 'range' | 'timeZone'> & { readonly title: string; readonly data: ChartData },
+  }: Pick<ChartContext, 'range' | 'timeZone'> & { readonly title: string; readonly data: ChartData },
 ): Promise<Blob> {
   const failure = new AppError('unsupported', 'The picture of the chart cannot be created.')
   const svg = element.querySelector('svg')

@@ -2,28 +2,29 @@ import { type PointerEvent, useDeferredValue, useMemo, useRef, useState } from '
 import type { AlertRule } from '#contract/metrics'
 import { maximumOf } from '../../ui/charts/axis.ts'
 import { TimeSeriesPlot } from '../../ui/charts/time-series-plot.tsx'
-import type { Board } from './board.ts'
+import type { ChartContext } from './chart-context.ts'
 import type { Chart } from './dashboards.ts'
 import { axisTop, formatValue } from './metric-value.ts'
 import type { ChartData } from './use-chart-data.ts'
 
 interface ChartPlotProps {
   readonly chart: Chart
-  readonly board: Board
+  readonly chartContext: ChartContext
   readonly data: ChartData
   readonly rule: AlertRule | undefined
 }
 
 /** The lines of a chart, and the threshold of its alert. */
-export function ChartPlot({ chart, board, data, rule }: ChartPlotProps) {
+export function ChartPlot({ chart, chartContext, data, rule }: ChartPlotProps) {
   const {
     isProblem,
     definition: { unit, combine },
   } = chart
-  const { timeZone } = board
+  const { timeZone } = chartContext
   // Keep the previous range until the data for the new range arrives. This avoids a second render.
-  const hasSameSpan = board.range.toMs - board.range.fromMs === data.range.toMs - data.range.fromMs
-  const range = hasSameSpan ? data.range : board.range
+  const hasSameSpan =
+    chartContext.range.toMs - chartContext.range.fromMs === data.range.toMs - data.range.fromMs
+  const range = hasSameSpan ? data.range : chartContext.range
   const top = axisTop(
     Math.max(maximumOf(data.series), unit === '%' && (combine === 'min' || rule !== undefined) ? 100 : 0),
     unit,
@@ -53,7 +54,7 @@ export function ChartPlot({ chart, board, data, rule }: ChartPlotProps) {
     <div className="metric-plot" aria-hidden="true">
       {deferredPlot}
       {rule !== undefined && rule.threshold > 0 && rule.threshold <= top && (
-        <Threshold {...{ chart, board, rule, top }} />
+        <Threshold {...{ chart, chartContext, rule, top }} />
       )}
     </div>
   )
@@ -79,10 +80,10 @@ function splitAtZero(line: ChartData['series'][number]): ChartData['series'] {
 /** Dragging the label opens the alert rule with the new threshold. Keyboard users use the chart's menu. */
 function Threshold({
   chart,
-  board,
+  chartContext,
   rule,
   top,
-}: Pick<ChartPlotProps, 'chart' | 'board'> & { readonly rule: AlertRule; readonly top: number }) {
+}: Pick<ChartPlotProps, 'chart' | 'chartContext'> & { readonly rule: AlertRule; readonly top: number }) {
   const area = useRef<HTMLDivElement>(null)
   const [dragged, setDragged] = useState<number | null>(null)
   const threshold = dragged ?? rule.threshold
@@ -99,7 +100,7 @@ function Threshold({
         <span
           onPointerDown={(event) => event.currentTarget.setPointerCapture(event.pointerId)}
           onPointerMove={drag}
-          onPointerUp={() => board.editRule({ ...rule, threshold })}
+          onPointerUp={() => chartContext.editRule({ ...rule, threshold })}
           onLostPointerCapture={() => setDragged(null)}
         >
           alert {formatValue(threshold, chart.definition.unit)}

@@ -5,7 +5,7 @@ import { Button } from '../../ui/button.tsx'
 import type { CrosshairStore } from '../../ui/charts/crosshair.tsx'
 import { nearestIndex } from '../../ui/charts/time-series.ts'
 import { Skeleton } from '../../ui/skeleton.tsx'
-import { type Board, percentOf } from './board.ts'
+import { type ChartContext, percentOf } from './chart-context.ts'
 import { ChartMenu } from './chart-menu.tsx'
 import { ChartPlot } from './chart-plot.tsx'
 import { type Chart, titleOf } from './dashboards.ts'
@@ -14,21 +14,21 @@ import { type ChartData, useChartData } from './use-chart-data.ts'
 
 interface ChartRowProps {
   readonly chart: Chart
-  readonly board: Board
+  readonly chartContext: ChartContext
   readonly crosshair: CrosshairStore
 }
 
 const AGGREGATE_LABELS = { sum: 'total', max: 'highest', min: 'lowest' } as const
 
 /** One chart: its name, current value and meaning on the left, and its lines on the right. */
-export function ChartRow({ chart, board, crosshair }: ChartRowProps) {
-  const { data, error, isPlaceholderData } = useChartData(chart, board)
+export function ChartRow({ chart, chartContext, crosshair }: ChartRowProps) {
+  const { data, error, isPlaceholderData } = useChartData(chart, chartContext)
   const plot = useRef<HTMLDivElement>(null)
   const {
     definition,
     queries: [first],
   } = chart
-  const rule = board.rules.find(
+  const rule = chartContext.rules.find(
     ({ metric, item, isEnabled }) =>
       isEnabled && metric === first?.metric && (item === '' || item === chart.item),
   )
@@ -43,7 +43,7 @@ export function ChartRow({ chart, board, crosshair }: ChartRowProps) {
   return (
     <section className="metric-row" aria-label={titleOf(chart)} aria-busy={isLoading || isPlaceholderData}>
       <div className="metric-about">
-        <ChartMenu {...{ chart, board, rule, plot }} data={hasLines ? data : undefined} />
+        <ChartMenu {...{ chart, chartContext, rule, plot }} data={hasLines ? data : undefined} />
         <div className="metric-now">
           <b>{isLoading ? <Skeleton width={48} height={16} /> : number}</b>{' '}
           {current !== null && [unit, note].filter(Boolean).join(first?.label === undefined ? ', ' : ' ')}
@@ -66,14 +66,14 @@ export function ChartRow({ chart, board, crosshair }: ChartRowProps) {
       <div className="metric-chart" ref={plot}>
         {hasLines ? (
           <>
-            <Readout {...{ chart, board, crosshair, data }} />
-            <ChartPlot {...{ chart, board, data, rule }} />
+            <Readout {...{ chart, chartContext, crosshair, data }} />
+            <ChartPlot {...{ chart, chartContext, data, rule }} />
           </>
         ) : (
           <div className="metric-empty">
             {isLoading && <Skeleton width="100%" height={2} />}
             {error !== null && `The samples cannot be read. ${errorMessage(error)}`}
-            {error === null && data !== undefined && <NoSamples chart={chart} board={board} />}
+            {error === null && data !== undefined && <NoSamples chart={chart} chartContext={chartContext} />}
           </div>
         )}
       </div>
@@ -81,12 +81,12 @@ export function ChartRow({ chart, board, crosshair }: ChartRowProps) {
   )
 }
 
-function NoSamples({ chart: { definition, item }, board }: Omit<ChartRowProps, 'crosshair'>) {
-  if (definition.source !== undefined && board.status?.endpoints.length === 0) {
+function NoSamples({ chart: { definition, item }, chartContext }: Omit<ChartRowProps, 'crosshair'>) {
+  if (definition.source !== undefined && chartContext.status?.endpoints.length === 0) {
     return (
       <>
         This chart needs Jolokia or Prometheus.
-        <Button isSmall onClick={board.editEndpoints}>
+        <Button isSmall onClick={chartContext.editEndpoints}>
           Add a metrics address
         </Button>
       </>
@@ -99,7 +99,7 @@ function NoSamples({ chart: { definition, item }, board }: Omit<ChartRowProps, '
 }
 
 /** The legend. It moves to the point that is nearest to the crosshair, and shows its values. */
-function Readout({ chart, board, crosshair, data }: ChartRowProps & { readonly data: ChartData }) {
+function Readout({ chart, chartContext, crosshair, data }: ChartRowProps & { readonly data: ChartData }) {
   const index = useSyncExternalStore(crosshair.subscribe, () => {
     const pointedMs = crosshair.get()
     return pointedMs === null ? -1 : nearestIndex(data.timesMs, pointedMs)
@@ -114,7 +114,7 @@ function Readout({ chart, board, crosshair, data }: ChartRowProps & { readonly d
     atMs !== null && chart.queries[0]?.by === 'item' ? all.filter((line) => largest.includes(line)) : all
   return (
     <div className="metric-readout">
-      <i style={{ flexBasis: `${atMs === null ? 0 : percentOf(atMs, board.range)}%` }} />
+      <i style={{ flexBasis: `${atMs === null ? 0 : percentOf(atMs, chartContext.range)}%` }} />
       {lines.map(({ name, color, brokerId, values }) => (
         <span key={name}>
           {brokerId !== null && (
@@ -133,7 +133,7 @@ function Readout({ chart, board, crosshair, data }: ChartRowProps & { readonly d
           )}
           {atMs !== null && <b>{textOf(values[index])}</b>}
           {atMs !== null &&
-            board.compareMs !== 0 &&
+            chartContext.compareMs !== 0 &&
             `vs ${textOf(data.series.find((line) => line.name === `${name}, compared`)?.values[index])}`}
         </span>
       ))}

@@ -3,7 +3,7 @@ import { createStore, type Store, useStore } from '../../lib/create-store.ts'
 import type { CrosshairStore } from '../../ui/charts/crosshair.tsx'
 import type { TimeRange } from '../../ui/charts/time-series.ts'
 import { useScrollMemory } from '../../ui/scroll-memory.ts'
-import { type Board, percentOf } from './board.ts'
+import { type ChartContext, percentOf } from './chart-context.ts'
 import { ChartRow } from './chart-row.tsx'
 import type { Chart } from './dashboards.ts'
 import { TimeHeader } from './time-header.tsx'
@@ -15,17 +15,17 @@ const MIN_DRAG = 0.01
 export function ChartStack({
   name,
   charts,
-  board,
+  chartContext,
 }: {
   readonly name: string
   readonly charts: readonly Chart[]
-  readonly board: Board
+  readonly chartContext: ChartContext
 }) {
   const [crosshair] = useState(() => createStore<number | null>(null))
   const [dragStart] = useState(() => createStore<number | null>(null))
   const scroller = useRef<HTMLDivElement>(null)
   useScrollMemory(scroller, `metrics.${name}`)
-  const { range } = board
+  const { range } = chartContext
   const spanMs = range.toMs - range.fromMs
   const timeAt = ({ currentTarget, clientX }: PointerEvent) => {
     const { left, width } = currentTarget.getBoundingClientRect()
@@ -36,15 +36,15 @@ export function ChartStack({
     const startMs = dragStart.get() ?? endMs
     dragStart.set(null)
     if (Math.abs(endMs - startMs) < spanMs * MIN_DRAG) return
-    if (event.altKey) board.compare(endMs - startMs)
-    else board.zoom({ fromMs: Math.min(startMs, endMs), toMs: Math.max(startMs, endMs) })
+    if (event.altKey) chartContext.compare(endMs - startMs)
+    else chartContext.zoom({ fromMs: Math.min(startMs, endMs), toMs: Math.max(startMs, endMs) })
   }
   return (
     <div className="metric-scroll" ref={scroller}>
-      <TimeHeader board={board} crosshair={crosshair} />
+      <TimeHeader chartContext={chartContext} crosshair={crosshair} />
       <div className="metric-rows">
         {charts.map((chart) => (
-          <ChartRow key={`${chart.id} ${chart.item}`} {...{ chart, board, crosshair }} />
+          <ChartRow key={`${chart.id} ${chart.item}`} {...{ chart, chartContext, crosshair }} />
         ))}
         <div
           className="metric-overlay"
@@ -58,9 +58,9 @@ export function ChartStack({
           }}
           onPointerUp={endDrag}
           onPointerCancel={() => dragStart.set(null)}
-          onDoubleClick={() => board.zoom(null)}
+          onDoubleClick={() => chartContext.zoom(null)}
         >
-          {[...new Set(board.events.map(({ timeMs }) => timeMs))].map((timeMs) => (
+          {[...new Set(chartContext.events.map(({ timeMs }) => timeMs))].map((timeMs) => (
             <div
               key={timeMs}
               className="metric-event-line"

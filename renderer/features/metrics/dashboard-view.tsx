@@ -5,7 +5,7 @@ import { Button } from '../../ui/button.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
-import { type Board, nodeLabel } from './board.ts'
+import { type ChartContext, nodeLabel } from './chart-context.ts'
 import { ChartStack } from './chart-stack.tsx'
 import { type Dashboard, pinnedChart, withItem } from './dashboards.ts'
 import { LoadingLines } from './loading-lines.tsx'
@@ -19,10 +19,10 @@ const ALL = '\n'
 /** The charts of a dashboard, and its filters. */
 export function DashboardView({
   dashboard,
-  board,
+  chartContext,
 }: {
   readonly dashboard: Dashboard
-  readonly board: Board
+  readonly chartContext: ChartContext
 }) {
   const { id, filter, hasNodeFilter } = dashboard
   const [{ item, nodes }, select] = usePageState<z.infer<typeof Selection>>(
@@ -45,13 +45,13 @@ export function DashboardView({
           {hasNodeFilter && <NodeFilter nodes={nodes} onChange={(next) => select({ item, nodes: next })} />}
         </div>
       )}
-      <ChartStack name={id} charts={charts} board={board} />
+      <ChartStack name={id} charts={charts} chartContext={chartContext} />
     </>
   )
 }
 
-export function PinnedView({ board }: { readonly board: Board }) {
-  const charts = board.status?.pins.flatMap((pin) => pinnedChart(pin) ?? [])
+export function PinnedView({ chartContext }: { readonly chartContext: ChartContext }) {
+  const charts = chartContext.status?.pins.flatMap((pin) => pinnedChart(pin) ?? [])
   if (charts === undefined) return <LoadingLines />
   if (charts.length === 0)
     return (
@@ -59,7 +59,7 @@ export function PinnedView({ board }: { readonly board: Board }) {
         Select the name of any chart, and then Pin. You can also pin any number in All MBeans.
       </EmptyState>
     )
-  return <ChartStack name="pinned" charts={charts} board={board} />
+  return <ChartStack name="pinned" charts={charts} chartContext={chartContext} />
 }
 
 function ItemFilter({

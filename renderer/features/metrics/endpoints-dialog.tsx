@@ -10,7 +10,7 @@ import { CopyButton } from '../../ui/copy-button.tsx'
 import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
-import { nodeLabel } from './board.ts'
+import { nodeLabel } from './chart-context.ts'
 import { useAction, useNames } from './queries.ts'
 
 const EXAMPLES = {

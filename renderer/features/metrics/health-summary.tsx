@@ -1,10 +1,14 @@
 import type { MetricsStatus } from '#contract/metrics'
 import { plural } from '../../lib/format-number.ts'
 import { StateDot, type StateDotProps } from '../../ui/badge.tsx'
-import { type Board, formatMoment } from './board.ts'
+import { type ChartContext, formatMoment } from './chart-context.ts'
 
 /** One sentence about the health of the cluster, with the latest changes of its brokers. */
-export function HealthSummary({ board: { status, rules, events, timeZone } }: { readonly board: Board }) {
+export function HealthSummary({
+  chartContext: { status, rules, events, timeZone },
+}: {
+  readonly chartContext: ChartContext
+}) {
   if (status === undefined) return <StateDot tone="busy" label="Taking the first sample" />
   const story = events
     .filter(({ tone }) => tone !== 'neutral')
@@ -22,7 +26,7 @@ export function HealthSummary({ board: { status, rules, events, timeZone } }: { 
 
 function healthOf(
   { clusterProblem, offlineCount, underReplicatedCount }: MetricsStatus,
-  rules: Board['rules'],
+  rules: ChartContext['rules'],
 ): StateDotProps {
   if (clusterProblem !== null) return { tone: 'unknown', label: 'Health unknown' }
   if (offlineCount > 0) return { tone: 'bad', label: `${plural(offlineCount, 'partition')} offline` }

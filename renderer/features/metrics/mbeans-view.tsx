@@ -10,7 +10,7 @@ import { EmptyState, ErrorState } from '../../ui/empty-state.tsx'
 import { FilterBox } from '../../ui/filter-box.tsx'
 import { PageScroll } from '../../ui/page.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
-import { type Board, nodeLabel } from './board.ts'
+import { type ChartContext, nodeLabel } from './chart-context.ts'
 import { ChartStack } from './chart-stack.tsx'
 import { pinnedChart } from './dashboards.ts'
 import { LoadingLines } from './loading-lines.tsx'
@@ -27,15 +27,15 @@ const SEARCH_DELAY_MS = 200
 const VALUES_INTERVAL_MS = 5_000
 
 /** All MBeans of a node, with their current values. */
-export function MBeansView({ board }: { readonly board: Board }) {
-  const nodes = board.status?.endpoints.map(({ node }) => node)
+export function MBeansView({ chartContext }: { readonly chartContext: ChartContext }) {
+  const nodes = chartContext.status?.endpoints.map(({ node }) => node)
   if (nodes === undefined) return <LoadingLines />
-  if (nodes.length > 0) return <Browser nodes={nodes} board={board} />
+  if (nodes.length > 0) return <Browser nodes={nodes} chartContext={chartContext} />
   return (
     <EmptyState
       title="No metrics address"
       action={
-        <Button variant="primary" onClick={board.editEndpoints}>
+        <Button variant="primary" onClick={chartContext.editEndpoints}>
           Add a metrics address
         </Button>
       }
@@ -45,7 +45,13 @@ export function MBeansView({ board }: { readonly board: Board }) {
   )
 }
 
-function Browser({ nodes, board }: { readonly nodes: readonly string[]; readonly board: Board }) {
+function Browser({
+  nodes,
+  chartContext,
+}: {
+  readonly nodes: readonly string[]
+  readonly chartContext: ChartContext
+}) {
   const [state, setState] = usePageState<z.infer<typeof BrowserState>>(
     'mbeans',
     { node: '', text: '', toggled: [], selected: null },
@@ -103,7 +109,7 @@ function Browser({ nodes, board }: { readonly nodes: readonly string[]; readonly
           {state.selected === null ? (
             <EmptyState title="Select an MBean">You can show each of its numbers as a chart.</EmptyState>
           ) : (
-            <Attributes node={node} mbean={state.selected} board={board} />
+            <Attributes node={node} mbean={state.selected} chartContext={chartContext} />
           )}
         </div>
       )}
@@ -114,11 +120,11 @@ function Browser({ nodes, board }: { readonly nodes: readonly string[]; readonly
 function Attributes({
   node,
   mbean,
-  board,
+  chartContext,
 }: {
   readonly node: string
   readonly mbean: string
-  readonly board: Board
+  readonly chartContext: ChartContext
 }) {
   const { data = [], error } = useMetricsQuery(
     ['mbean', node, mbean],
@@ -126,7 +132,7 @@ function Attributes({
     { intervalMs: VALUES_INTERVAL_MS },
   )
   const charts =
-    board.status?.pins
+    chartContext.status?.pins
       .flatMap((pin) => pinnedChart(pin) ?? [])
       .filter(({ id }) => id.startsWith(attributeMetricId({ mbean, attribute: '' }))) ?? []
   return (
@@ -165,7 +171,7 @@ function Attributes({
                           isSmall
                           variant="quiet"
                           onClick={() =>
-                            board.run(({ client, connectionId }) =>
+                            chartContext.run(({ client, connectionId }) =>
                               client.metrics.pin({ connectionId, pin, isPinned: !isPinned }),
                             )
                           }
@@ -181,7 +187,7 @@ function Attributes({
           </table>
         )}
       </PageScroll>
-      {charts.length > 0 && <ChartStack name="mbean" charts={charts} board={board} />}
+      {charts.length > 0 && <ChartStack name="mbean" charts={charts} chartContext={chartContext} />}
     </div>
   )
 }

@@ -10,7 +10,7 @@ import { Page } from '../../ui/page.tsx'
 import { StatusScope } from '../../ui/slots.tsx'
 import { TabPanel, Tabs } from '../../ui/tabs.tsx'
 import { AlertsView } from './alerts-view.tsx'
-import { type Board, formatMoment, nodeLabel } from './board.ts'
+import { type ChartContext, formatMoment, nodeLabel } from './chart-context.ts'
 import { DashboardView, PinnedView } from './dashboard-view.tsx'
 import { DASHBOARDS } from './dashboards.ts'
 import { EndpointsDialog } from './endpoints-dialog.tsx'
@@ -49,7 +49,7 @@ export function MetricsPage() {
   const [editedRule, editRule] = useState<Partial<AlertRule> | null>(null)
   const [isEditingEndpoints, setIsEditingEndpoints] = useState(false)
   const action = useAction()
-  const board: Board = {
+  const chartContext: ChartContext = {
     ...time,
     timeZone,
     status,
@@ -60,7 +60,7 @@ export function MetricsPage() {
     run: action.mutate,
   }
   const dashboard = DASHBOARDS.find(({ id }) => id === view)
-  const firingCount = board.rules.filter(({ state }) => state === 'firing').length
+  const firingCount = chartContext.rules.filter(({ state }) => state === 'firing').length
   const failedEndpoints = status?.endpoints.filter(({ problem }) => problem !== null) ?? []
   const tabs = VIEWS.map((tab) =>
     tab.value === 'alerts' && firingCount > 0 ? { ...tab, count: firingCount } : tab,
@@ -74,8 +74,8 @@ export function MetricsPage() {
   return (
     <Page
       title="Metrics"
-      summary={<HealthSummary board={board} />}
-      actions={<PageActions time={time} board={board} />}
+      summary={<HealthSummary chartContext={chartContext} />}
+      actions={<PageActions time={time} chartContext={chartContext} />}
       toolbar={
         <div className="metric-tabs">
           <Tabs
@@ -102,17 +102,23 @@ export function MetricsPage() {
         <Notice
           text={`No metrics from ${failedEndpoints.map(({ node }) => nodeLabel(node)).join(', ')}. ${failedEndpoints[0]?.problem}`}
         >
-          <Button isSmall onClick={board.editEndpoints}>
+          <Button isSmall onClick={chartContext.editEndpoints}>
             Show addresses
           </Button>
         </Notice>
       )}
       <TabPanel id={TABS_ID} value={view}>
-        {dashboard !== undefined && <DashboardView key={view} dashboard={dashboard} board={board} />}
-        {view === 'pinned' && <PinnedView board={board} />}
+        {dashboard !== undefined && (
+          <DashboardView key={view} dashboard={dashboard} chartContext={chartContext} />
+        )}
+        {view === 'pinned' && <PinnedView chartContext={chartContext} />}
         {view === 'alerts' &&
-          (alerts === undefined ? <LoadingLines /> : <AlertsView listing={alerts} board={board} />)}
-        {view === 'mbeans' && <MBeansView board={board} />}
+          (alerts === undefined ? (
+            <LoadingLines />
+          ) : (
+            <AlertsView listing={alerts} chartContext={chartContext} />
+          ))}
+        {view === 'mbeans' && <MBeansView chartContext={chartContext} />}
       </TabPanel>
       {status?.sampledAtMs && (
         <StatusScope>

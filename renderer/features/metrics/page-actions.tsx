@@ -3,26 +3,26 @@ import { formatDuration } from '../../lib/format-duration.ts'
 import { saveFile } from '../../lib/save-file.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
-import { type Board, formatMoment } from './board.ts'
+import { type ChartContext, formatMoment } from './chart-context.ts'
 import { grafanaDashboard } from './exports.ts'
 import { COMPARISONS, SPANS, type useTimeRange } from './use-time-range.ts'
 
 /** The time range, the comparison and the exports. */
 export function PageActions({
   time,
-  board,
+  chartContext,
 }: {
   readonly time: ReturnType<typeof useTimeRange>
-  readonly board: Board
+  readonly chartContext: ChartContext
 }) {
-  const { range, compareMs } = time
+  const { range, compareMs: comparisonShiftMs } = time
   const isLive = time.fixed === null
   const comparisons = [[range.toMs - range.fromMs, 'The previous range'] as const, ...COMPARISONS]
   return (
     <>
-      {compareMs !== 0 && (
+      {comparisonShiftMs !== 0 && (
         <Button variant="quiet" title="End the comparison" onClick={() => time.compare(0)}>
-          Dashed: {formatDuration(Math.abs(compareMs))} {compareMs > 0 ? 'earlier' : 'later'}
+          Dashed: {formatDuration(Math.abs(comparisonShiftMs))} {comparisonShiftMs > 0 ? 'earlier' : 'later'}
           <X size={14} />
         </Button>
       )}
@@ -40,15 +40,15 @@ export function PageActions({
           ...comparisons.map(([earlierMs, label]) => ({
             id: label,
             label,
-            isChecked: earlierMs === compareMs,
-            onSelect: () => time.compare(earlierMs === compareMs ? 0 : earlierMs),
+            isChecked: earlierMs === comparisonShiftMs,
+            onSelect: () => time.compare(earlierMs === comparisonShiftMs ? 0 : earlierMs),
           })),
         ]}
       >
         <Button>
           {isLive
             ? `Last ${SPANS.find(([spanMs]) => spanMs === time.spanMs)?.[1] ?? formatDuration(time.spanMs)}`
-            : `${formatMoment(range.fromMs, board.timeZone)} to ${formatMoment(range.toMs, board.timeZone)}`}
+            : `${formatMoment(range.fromMs, chartContext.timeZone)} to ${formatMoment(range.toMs, chartContext.timeZone)}`}
           <ChevronDown size={14} />
         </Button>
       </MenuButton>
@@ -60,13 +60,13 @@ export function PageActions({
       <MenuButton
         position="bottom-end"
         entries={[
-          { id: 'endpoints', label: 'Metrics addresses…', onSelect: board.editEndpoints },
+          { id: 'endpoints', label: 'Metrics addresses…', onSelect: chartContext.editEndpoints },
           'divider',
           {
             id: 'grafana',
             label: 'Export a Grafana dashboard',
             onSelect: () =>
-              board.run(async ({ client }) =>
+              chartContext.run(async ({ client }) =>
                 saveFile('kafka-dashboard.json', await grafanaDashboard(client)),
               ),
           },
@@ -74,7 +74,7 @@ export function PageActions({
             id: 'rules',
             label: 'Export Prometheus rules',
             onSelect: () =>
-              board.run(async ({ client, connectionId }) =>
+              chartContext.run(async ({ client, connectionId }) =>
                 saveFile('kafka-rules.yml', (await client.metrics.exportRules({ connectionId })).yaml),
               ),
           },

@@ -4,7 +4,7 @@ import { METRICS_INTERVAL_MS, type MetricEvent } from '#contract/metrics'
 import { useStore } from '../../lib/create-store.ts'
 import { timeTicks } from '../../ui/charts/axis.ts'
 import type { CrosshairStore } from '../../ui/charts/crosshair.tsx'
-import { type Board, formatMoment, percentOf } from './board.ts'
+import { type ChartContext, formatMoment, percentOf } from './chart-context.ts'
 
 /** Estimated width of one character of an event label. Events whose labels would overlap share one label. */
 const CHAR_PX = 6
@@ -13,13 +13,13 @@ const MAX_LABEL_PX = 180
 
 /** The events and the time axis. While the axis has the focus, the arrow keys move the crosshair. */
 export function TimeHeader({
-  board,
+  chartContext,
   crosshair,
 }: {
-  readonly board: Board
+  readonly chartContext: ChartContext
   readonly crosshair: CrosshairStore
 }) {
-  const { range, timeZone, events } = board
+  const { range, timeZone, events } = chartContext
   const pointedMs = useStore(crosshair)
   const atMs = pointedMs ?? range.toMs
   const spanMs = range.toMs - range.fromMs
@@ -33,8 +33,8 @@ export function TimeHeader({
         move(event.shiftKey ? events.findLast(({ timeMs }) => timeMs < atMs)?.timeMs : atMs - stepMs),
       ArrowRight: () =>
         move(event.shiftKey ? events.find(({ timeMs }) => timeMs > atMs)?.timeMs : atMs + stepMs),
-      Enter: () => board.zoom({ fromMs: (range.fromMs + atMs) / 2, toMs: (range.toMs + atMs) / 2 }),
-      Backspace: () => board.zoom(null),
+      Enter: () => chartContext.zoom({ fromMs: (range.fromMs + atMs) / 2, toMs: (range.toMs + atMs) / 2 }),
+      Backspace: () => chartContext.zoom(null),
       Escape: () => crosshair.set(null),
     }
     if (event.altKey || actions[event.key] === undefined) return
@@ -51,7 +51,7 @@ export function TimeHeader({
   return (
     <div className="metric-header">
       <span>{events.length === 0 ? 'No events' : 'Events'}</span>
-      <EventLabels board={board} />
+      <EventLabels chartContext={chartContext} />
       <span>Now</span>
       <div
         className="metric-axis"
@@ -81,11 +81,11 @@ export function TimeHeader({
   )
 }
 
-const EventLabels = memo(function EventLabels({ board }: { readonly board: Board }) {
+const EventLabels = memo(function EventLabels({ chartContext }: { readonly chartContext: ChartContext }) {
   const { ref, width } = useElementSize<HTMLDivElement>()
   return (
     <div className="metric-events" ref={ref}>
-      {groupEvents(board, width).map(({ main, all, side, leftPx, rightPx }) => (
+      {groupEvents(chartContext, width).map(({ main, all, side, leftPx, rightPx }) => (
         <span
           key={main.timeMs}
           data-tone={main.tone}
@@ -96,7 +96,7 @@ const EventLabels = memo(function EventLabels({ board }: { readonly board: Board
           }}
           title={all
             .toSorted((a, b) => a.timeMs - b.timeMs)
-            .map(({ timeMs, text }) => `${formatMoment(timeMs, board.timeZone)} ${text}`)
+            .map(({ timeMs, text }) => `${formatMoment(timeMs, chartContext.timeZone)} ${text}`)
             .join('\n')}
         >
           <span className="truncate">{main.text}</span>
@@ -117,7 +117,7 @@ interface EventGroup {
 }
 
 /** Labels go to failures first, then to recoveries, then to other events. */
-function groupEvents({ events, range }: Board, widthPx: number): readonly EventGroup[] {
+function groupEvents({ events, range }: ChartContext, widthPx: number): readonly EventGroup[] {
   const groups: EventGroup[] = []
   for (const event of ['bad', 'good', 'neutral'].flatMap((wanted) =>
     events.filter(({ tone }) => tone === wanted),

@@ -1,7 +1,7 @@
 import { brokerColor } from '../../domain/broker-chip.tsx'
 import { brokerIdOf } from '../../navigation/routes.ts'
 import type { Series, TimeRange, TimeSeries } from '../../ui/charts/time-series.ts'
-import { type Board, nodeLabel } from './board.ts'
+import { type ChartContext, nodeLabel } from './chart-context.ts'
 import type { Chart } from './dashboards.ts'
 import { useMetricsQuery } from './queries.ts'
 
@@ -21,7 +21,7 @@ export interface ChartData extends TimeSeries {
 const CATEGORIES = Array.from({ length: 9 }, (_, index) => `--cat-${index}`)
 
 /** Loads the lines of a chart. The lines of a compared range are dashed. */
-export function useChartData(chart: Chart, { range, refreshedAtMs, compareMs }: Board) {
+export function useChartData(chart: Chart, { range, refreshedAtMs, compareMs }: ChartContext) {
   return useMetricsQuery(
     ['series', chart.queries],
     async ({ client, connectionId }, options): Promise<ChartData> => {

@@ -40,7 +40,7 @@ export function MatchField({ draft, onChange }: MatchFieldProps) {
           const match = { conditions: [...conditions], isCaseSensitive, predicate }
           onChange({ ...draft, match, moved: [] })
         }}
-        onLeave={() =>
+        onFocusRows={() =>
           field.current?.closest('.page')?.querySelector<HTMLElement>('[data-lane][tabindex="0"]')?.focus()
         }
       />

@@ -123,7 +123,7 @@ export function SchemasPage() {
             filter={filter}
             onText={setText}
             onType={setType}
-            onLeave={() => table.current?.focus()}
+            onFocusRows={() => table.current?.focus()}
             selected={selected}
             onClearSelection={() => setSelected(NO_SELECTION)}
             defaultLevel={registry?.compatibility ?? null}

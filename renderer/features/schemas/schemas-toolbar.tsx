@@ -21,7 +21,7 @@ export interface SchemasToolbarProps {
   readonly onText: (text: string) => void
   readonly onType: (type: SchemaType | null) => void
   /** Called to move the focus to the rows. */
-  readonly onLeave: () => void
+  readonly onFocusRows: () => void
   readonly selected: ReadonlySet<string>
   readonly onClearSelection: () => void
   /** The default level of the registry; null until it is loaded. */
@@ -44,7 +44,7 @@ export function SchemasToolbar(props: SchemasToolbarProps) {
           width={240}
           value={filter.text}
           onChange={props.onText}
-          onLeave={props.onLeave}
+          onFocusRows={props.onFocusRows}
         />
         {selectedRows.length > 0 ? (
           <SelectionActions {...props} chosen={selectedRows} readOnlyReason={readOnlyReason} />

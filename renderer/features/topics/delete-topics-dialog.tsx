@@ -42,7 +42,7 @@ export function DeleteTopicsDialog({ names, onClose, onDeleted }: DeleteTopicsDi
       title={names.length === 1 ? 'Delete topic' : `Delete ${plural(names.length, 'topic')}`}
       confirmLabel={names.length === 1 ? 'Delete topic' : `Delete ${plural(names.length, 'topic')}`}
       isDanger
-      typedName={deleteConfirmation(names)}
+      nameToType={deleteConfirmation(names)}
       isBusy={remove.isPending}
       problem={remove.isError ? errorMessage(remove.error) : null}
       onCancel={onClose}

@@ -18,7 +18,7 @@ export function EmptyTopicDialog({ name, partitionCount, onClose }: EmptyTopicDi
       title="Delete all records"
       confirmLabel="Delete all records"
       isDanger
-      typedName={name}
+      nameToType={name}
       isBusy={empty.isPending}
       problem={empty.isError ? errorMessage(empty.error) : partial}
       onCancel={onClose}

@@ -101,7 +101,7 @@ export function TopicsPage() {
         filter={filter}
         filterText={filterText}
         onFilter={setFilterText}
-        onLeave={() => table.current?.focus()}
+        onFocusRows={() => table.current?.focus()}
         memory={memory}
         actions={actions}
         readOnlyReason={readOnlyReason}

@@ -22,7 +22,7 @@ export interface TopicsToolbarProps {
   readonly filterText: string
   readonly onFilter: (text: string) => void
   /** Called to move the focus to the rows. */
-  readonly onLeave: () => void
+  readonly onFocusRows: () => void
   readonly memory: TableMemory
   readonly actions: TopicActions
   readonly readOnlyReason: string | null
@@ -40,7 +40,7 @@ export function TopicsToolbar(props: TopicsToolbarProps) {
           placeholder="Filter by name, rf:<3, size:>1GB, lag:>0"
           value={filterText}
           onChange={onFilter}
-          onLeave={props.onLeave}
+          onFocusRows={props.onFocusRows}
           problem={filter.problem}
         />
         <ColumnsButton columns={topicColumns} memory={props.memory} />

@@ -13,11 +13,11 @@ import { offerText } from './welcome-text.ts'
 export interface StartCardProps {
   readonly status: LocalClusterStatus | undefined
   readonly onOpen: () => void
-  readonly onOpenCluster: () => void
+  readonly onOpenLocalClusterPage: () => void
 }
 
 /** Starts the local cluster. Shows the startup steps with their times, then the bootstrap servers. */
-export function StartCard({ status, onOpen, onOpenCluster }: StartCardProps) {
+export function StartCard({ status, onOpen, onOpenLocalClusterPage }: StartCardProps) {
   const client = useClient()
   const start = useMutation({ mutationFn: () => client.localCluster.start({}) })
   const isRunning = status?.state === 'running'
@@ -68,7 +68,7 @@ export function StartCard({ status, onOpen, onOpenCluster }: StartCardProps) {
             <Button variant="primary" onClick={onOpen}>
               Open local cluster
             </Button>
-            <Button variant="quiet" onClick={onOpenCluster}>
+            <Button variant="quiet" onClick={onOpenLocalClusterPage}>
               Brokers and log
             </Button>
           </div>

@@ -31,7 +31,7 @@ export function WelcomePage() {
           <StartCard
             status={status}
             onOpen={() => leave(routes.overview('local'))}
-            onOpenCluster={() => leave(routes.localCluster())}
+            onOpenLocalClusterPage={() => leave(routes.localCluster())}
           />
           <section className="welcome-card">
             <h2>Connect</h2>

@@ -35,27 +35,27 @@ export interface ArrayPair {
 
 export function compareArrays(context: RuleContext, pair: ArrayPair): void {
   const { previous, next, before, after } = pair
-  const { place } = next
+  const { pointer } = next
   if (after.items !== null) {
     if (before.items !== null) context.include(before.items, after.items)
-    else context.report('SCHEMA_ADDED', after.items.place, 'The schema of the items is new.')
+    else context.report('SCHEMA_ADDED', after.items.pointer, 'The schema of the items is new.')
   }
   comparePrefixItems(context, pair)
   compareAdditional(context, ADDITIONAL, {
     previous: before.additionalItems,
     next: after.additionalItems,
-    path: pointerTo(place, 'additionalItems'),
+    path: pointerTo(pointer, 'additionalItems'),
   })
   compareUnevaluated(context, UNEVALUATED, {
     previous: before.unevaluatedItems,
     next: after.unevaluatedItems,
-    path: pointerTo(place, 'unevaluatedItems'),
+    path: pointerTo(pointer, 'unevaluatedItems'),
   })
   compareLimits(context, { previous, next }, ARRAY_LIMITS)
-  compareLimit(context, MAX_CONTAINS, { previous: before.maxContains, next: after.maxContains, place })
-  compareLimit(context, MIN_CONTAINS, { previous: before.minContains, next: after.minContains, place })
+  compareLimit(context, MAX_CONTAINS, { previous: before.maxContains, next: after.maxContains, pointer })
+  compareLimit(context, MIN_CONTAINS, { previous: before.minContains, next: after.minContains, pointer })
   if (next.keywords.uniqueItems === true && previous.keywords.uniqueItems !== true) {
-    context.report('UNIQUE_ITEMS_ADDED', pointerTo(place, 'uniqueItems'), 'The items need to be unique.')
+    context.report('UNIQUE_ITEMS_ADDED', pointerTo(pointer, 'uniqueItems'), 'The items need to be unique.')
   }
 }
 
@@ -67,11 +67,11 @@ function comparePrefixItems(context: RuleContext, { next, before, after }: Array
     else if (previousItem !== undefined) {
       compareRemovedItem(
         context,
-        { item: previousItem, index, path: pointerTo(next.place, 'items', index) },
+        { item: previousItem, index, path: pointerTo(next.pointer, 'items', index) },
         after,
       )
     } else if (nextItem !== undefined) {
-      compareAddedItem(context, { item: nextItem, index, path: nextItem.place }, before)
+      compareAddedItem(context, { item: nextItem, index, path: nextItem.pointer }, before)
     }
   }
 }

@@ -4,7 +4,7 @@ import type { SchemaNode } from './schema-node.ts'
 
 export interface RuleContext {
   /** Reports a reason why data written with the previous schema does not match the next schema. */
-  report(type: IncompatibilityType, place: string, message: string): void
+  report(type: IncompatibilityType, pointer: string, message: string): void
   /** Adds the incompatibilities of two subschemas. */
   include(previous: SchemaNode, next: SchemaNode): void
   /** True when `next` accepts the data of `previous`. */

@@ -65,7 +65,7 @@ export function compareLimits(
 ): void {
   for (const rule of rules) {
     const limits = { previous: previous.keywords[rule.keyword], next: next.keywords[rule.keyword] }
-    compareLimit(context, rule, { ...limits, place: next.place })
+    compareLimit(context, rule, { ...limits, pointer: next.pointer })
   }
 }
 
@@ -73,12 +73,16 @@ interface Limits {
   readonly previous: JsonValue | undefined
   readonly next: JsonValue | undefined
   /** The location in the new schema, as a JSON pointer. */
-  readonly place: string
+  readonly pointer: string
 }
 
-export function compareLimit(context: RuleContext, rule: LimitRule, { previous, next, place }: Limits): void {
+export function compareLimit(
+  context: RuleContext,
+  rule: LimitRule,
+  { previous, next, pointer }: Limits,
+): void {
   if (!isJsonNumber(next)) return
-  const path = pointerTo(place, rule.keyword)
+  const path = pointerTo(pointer, rule.keyword)
   if (!isJsonNumber(previous)) {
     context.report(rule.added, path, `${rule.keyword} ${numberText(next)} is new.`)
     return

@@ -34,12 +34,12 @@ export function compareObjects(context: RuleContext, pair: ObjectPair): void {
   compareAdditional(context, ADDITIONAL, {
     previous: before.additionalProperties,
     next: after.additionalProperties,
-    path: pointerTo(next.place, 'additionalProperties'),
+    path: pointerTo(next.pointer, 'additionalProperties'),
   })
   compareUnevaluated(context, UNEVALUATED, {
     previous: before.unevaluatedProperties,
     next: after.unevaluatedProperties,
-    path: pointerTo(next.place, 'unevaluatedProperties'),
+    path: pointerTo(next.pointer, 'unevaluatedProperties'),
   })
   compareLimits(context, { previous, next }, OBJECT_LIMITS)
 }
@@ -49,14 +49,14 @@ function compareProperties(context: RuleContext, { next, before, after }: Object
   const contentAfter = contentModelOf(after)
   for (const [name, schema] of before.properties) {
     const nextSchema = after.properties.get(name)
-    const property: Property = { name, schema, path: pointerTo(next.place, 'properties', name) }
+    const property: Property = { name, schema, path: pointerTo(next.pointer, 'properties', name) }
     if (nextSchema === undefined) compareRemovedProperty(context, property, contentAfter)
     else
       compareKeptProperty(context, { ...property, schema: nextSchema }, { previous: schema, before, after })
   }
   for (const [name, schema] of after.properties) {
     if (before.properties.has(name)) continue
-    const path = pointerTo(next.place, 'properties', name)
+    const path = pointerTo(next.pointer, 'properties', name)
     compareAddedProperty(context, { name, schema, path, isRequired: after.required.has(name) }, contentBefore)
   }
 }
@@ -142,7 +142,7 @@ function compareDependencies(context: RuleContext, { next, before, after }: Obje
     const isExtended = previous !== undefined && [...previous].every((required) => names.has(required))
     const type = isExtended ? 'DEPENDENCY_ARRAY_EXTENDED' : 'DEPENDENCY_ARRAY_CHANGED'
     const message = `Objects with the property ${name} also need ${added.join(', ')}.`
-    const path = pointerTo(next.place, 'dependencies', name)
+    const path = pointerTo(next.pointer, 'dependencies', name)
     context.report(previous === undefined ? 'DEPENDENCY_ARRAY_ADDED' : type, path, message)
   }
   for (const [name, schema] of after.schemaByProperty) {
@@ -151,7 +151,7 @@ function compareDependencies(context: RuleContext, { next, before, after }: Obje
     else
       context.report(
         'DEPENDENCY_SCHEMA_ADDED',
-        schema.place,
+        schema.pointer,
         `Objects with the property ${name} need to match a new schema.`,
       )
   }

@@ -33,8 +33,8 @@ export function compareNodes(
   return verdicts.isTooComplex ? [tooComplex(next)] : found
 }
 
-function tooComplex({ place }: SchemaNode): Incompatibility {
+function tooComplex({ pointer }: SchemaNode): Incompatibility {
   const limit = MAX_PAIRS.toLocaleString('en')
   const message = `The schemas are too complex to compare: they have more than ${limit} subschema pairs.`
-  return { type: 'COMBINED_TYPE_SUBSCHEMAS_CHANGED', path: place, message }
+  return { type: 'COMBINED_TYPE_SUBSCHEMAS_CHANGED', path: pointer, message }
 }

@@ -8,7 +8,7 @@ import { isJsonObject, type JsonObject, pointerTo } from './json-reader.ts'
 export interface SchemaLocation {
   readonly json: JsonValue
   /** A JSON pointer. In a referenced schema, it starts with the name of the reference and `#`. */
-  readonly place: string
+  readonly pointer: string
   /** The URI against which a `$ref` is resolved. */
   readonly base: string
   readonly document: SchemaDocument
@@ -17,8 +17,8 @@ export interface SchemaLocation {
 export interface SchemaDocument {
   readonly json: JsonValue
   readonly draft: SchemaDraft
-  /** Every `place` in this document starts with this prefix. */
-  readonly placePrefix: string
+  /** Every `pointer` in this document starts with this prefix. */
+  readonly pointerPrefix: string
   readonly base: string
 }
 
@@ -37,13 +37,13 @@ export class SchemaDocuments {
   readonly #unscannedDocuments: SchemaDocument[] = []
 
   constructor(json: JsonValue, references: readonly ReferencedSchema[]) {
-    const document = this.#open({ json, draft: draftOf(json), placePrefix: '', base: DEFAULT_BASE })
+    const document = this.#open({ json, draft: draftOf(json), pointerPrefix: '', base: DEFAULT_BASE })
     this.root = locationOf(document)
     for (const { name, text } of references) {
       const referenced = parseExactJson(text)
       const base = absoluteUri(name, document.base)
       const draft = draftOf(referenced, document.draft)
-      this.#documentByName.set(name, this.#open({ json: referenced, draft, placePrefix: `${name}#`, base }))
+      this.#documentByName.set(name, this.#open({ json: referenced, draft, pointerPrefix: `${name}#`, base }))
     }
   }
 
@@ -52,9 +52,9 @@ export class SchemaDocuments {
     const target =
       this.#resolvePointer(reference, from) ?? this.#findIdentified(absoluteUri(reference, from.base))
     if (target === undefined || !(isJsonObject(target.json) || typeof target.json === 'boolean')) {
-      const place = from.place || 'The schema'
+      const pointer = from.pointer || 'The schema'
       throw new InvalidSchemaError(
-        `${place} refers to ${reference}, but neither the schema nor its references define it.`,
+        `${pointer} refers to ${reference}, but neither the schema nor its references define it.`,
       )
     }
     return target
@@ -82,7 +82,7 @@ export class SchemaDocuments {
     if (metaSchema === undefined) return identifiedSchema
     // A meta-schema is a JSON document.
     const json = metaSchema as JsonObject
-    return locationOf(this.#open({ json, draft: draftOf(json), placePrefix: `${uri}#`, base: absolute }))
+    return locationOf(this.#open({ json, draft: draftOf(json), pointerPrefix: `${uri}#`, base: absolute }))
   }
 
   #findIdentified(uri: string): SchemaLocation | undefined {
@@ -111,13 +111,18 @@ export class SchemaDocuments {
 
 /** Returns the schema or value under `key`. */
 export function childAt(
-  { json, place, base, document }: SchemaLocation,
+  { json, pointer, base, document }: SchemaLocation,
   key: string,
 ): SchemaLocation | undefined {
   if (typeof json !== 'object' || json === null || !Object.hasOwn(json, key)) return undefined
   const child = (json as JsonObject)[key] // also works for arrays
   if (child === undefined) return undefined
-  return { json: child, place: pointerTo(place, key), base: baseOf(child, base, document.draft), document }
+  return {
+    json: child,
+    pointer: pointerTo(pointer, key),
+    base: baseOf(child, base, document.draft),
+    document,
+  }
 }
 
 /** Returns the absolute URIs by which references find a schema. */
@@ -140,7 +145,7 @@ function childrenOf(location: SchemaLocation): SchemaLocation[] {
 }
 
 function locationOf(document: SchemaDocument): SchemaLocation {
-  return { json: document.json, place: document.placePrefix, base: document.base, document }
+  return { json: document.json, pointer: document.pointerPrefix, base: document.base, document }
 }
 
 function locate(start: SchemaLocation, keys: readonly string[]): SchemaLocation | undefined {

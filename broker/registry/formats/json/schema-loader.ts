@@ -42,11 +42,11 @@ export class SchemaLoader {
   }
 
   readonly #nodeAt = (location: SchemaLocation): SchemaNode => {
-    const { json, place } = location
-    if (!isJsonObject(json)) return partOf(place, {}, { kind: json === false ? 'never' : 'any' })
+    const { json, pointer } = location
+    if (!isJsonObject(json)) return partOf(pointer, {}, { kind: json === false ? 'never' : 'any' })
     const cachedNode = this.#nodes.get(json)
     if (cachedNode !== undefined) return cachedNode
-    const node: MutableNode = { place, keywords: json, hasDefault: false, shape: PENDING_SHAPE }
+    const node: MutableNode = { pointer, keywords: json, hasDefault: false, shape: PENDING_SHAPE }
     this.#nodes.set(json, node)
     this.#pending.push({ node, location })
     return node
@@ -71,23 +71,23 @@ export class SchemaLoader {
     node.hasDefault = hasDefault && node.shape.kind !== 'reference'
   }
 
-  #referenceParts({ place, keywords }: SchemaNode, location: SchemaLocation): SchemaNode[] {
+  #referenceParts({ pointer, keywords }: SchemaNode, location: SchemaLocation): SchemaNode[] {
     const isModern = isModernDraft(location.document.draft)
     return (isModern ? MODERN_REFERENCE_KEYWORDS : REFERENCE_KEYWORDS).flatMap((keyword) => {
       const reference = keywords[keyword]
       if (typeof reference !== 'string') return []
       const target = this.#nodeAt(this.#documents.resolve(reference, location))
-      return [partOf(place, { [keyword]: reference }, { kind: 'reference', target })]
+      return [partOf(pointer, { [keyword]: reference }, { kind: 'reference', target })]
     })
   }
 }
 
-function assertValidPatterns({ place, keywords }: SchemaNode): void {
+function assertValidPatterns({ pointer, keywords }: SchemaNode): void {
   const names = entriesOf(keywords.patternProperties).map(([name]) => name)
   const patterns = typeof keywords.pattern === 'string' ? [keywords.pattern, ...names] : names
   const invalid = patterns.find((pattern) => !isValidPattern(pattern))
   if (invalid === undefined) return
-  throw new InvalidSchemaError(`${place || 'The schema'} has an invalid regular expression: ${invalid}`)
+  throw new InvalidSchemaError(`${pointer || 'The schema'} has an invalid regular expression: ${invalid}`)
 }
 
 /** Points each reference directly at its final target. */
@@ -100,7 +100,7 @@ function shortenReferenceChains(nodes: Iterable<MutableNode>): void {
     while (end.shape.kind === 'reference' && !shortened.has(end)) {
       if (chain.has(end)) {
         throw new InvalidSchemaError(
-          `${end.place || 'The schema'} refers to itself: its references form a loop.`,
+          `${end.pointer || 'The schema'} refers to itself: its references form a loop.`,
         )
       }
       chain.add(end)

@@ -7,7 +7,7 @@ import type { JsonObject } from './json-reader.ts'
 
 export interface SchemaNode {
   /** A JSON pointer. In a referenced schema, it starts with the name of the reference and `#`. */
-  readonly place: string
+  readonly pointer: string
   /** The keywords of this node. */
   readonly keywords: JsonObject
   /** True when the schema has a default value for a missing property. */

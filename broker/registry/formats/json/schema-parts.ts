@@ -12,7 +12,7 @@ const CONDITION_KEYWORDS = ['if', 'then', 'else']
 
 /** A schema, with the reader for its subschemas. */
 export interface SchemaSource {
-  readonly place: string
+  readonly pointer: string
   readonly keywords: JsonObject
   readonly draft: SchemaDraft
   readonly reader: SubschemaReader
@@ -23,54 +23,56 @@ export function partsOf(source: SchemaSource): SchemaNode[] {
 }
 
 /** Creates a node for a part of a schema. It has only the keywords of this part. */
-export function partOf(place: string, keywords: JsonObject, shape: SchemaShape): SchemaNode {
-  return { place, keywords, hasDefault: false, shape }
+export function partOf(pointer: string, keywords: JsonObject, shape: SchemaShape): SchemaNode {
+  return { pointer, keywords, hasDefault: false, shape }
 }
 
-function valueParts({ place, keywords, draft }: SchemaSource): SchemaNode[] {
+function valueParts({ pointer, keywords, draft }: SchemaSource): SchemaNode[] {
   const parts: SchemaNode[] = []
   if (Array.isArray(keywords.enum)) {
     const values = new Set(itemsOf(keywords.enum).map(sortedJson))
-    parts.push(partOf(place, { enum: keywords.enum }, { kind: 'enum', values }))
+    parts.push(partOf(pointer, { enum: keywords.enum }, { kind: 'enum', values }))
   }
   if (keywords.const !== undefined && draft !== 'draft-04') {
-    parts.push(partOf(place, { const: keywords.const }, { kind: 'const', value: sortedJson(keywords.const) }))
+    parts.push(
+      partOf(pointer, { const: keywords.const }, { kind: 'const', value: sortedJson(keywords.const) }),
+    )
   }
   return parts
 }
 
-function combinedParts({ place, keywords, reader }: SchemaSource): SchemaNode[] {
+function combinedParts({ pointer, keywords, reader }: SchemaSource): SchemaNode[] {
   const parts = CRITERIA.flatMap((criterion) => {
     const members = reader.schemas(criterion).map(([, schema]) => schema)
     if (members.length === 0) return []
     return [
-      partOf(place, { [criterion]: keywords[criterion] ?? [] }, { kind: 'combined', criterion, members }),
+      partOf(pointer, { [criterion]: keywords[criterion] ?? [] }, { kind: 'combined', criterion, members }),
     ]
   })
   const schema = reader.schema('not')
   return schema === null
     ? parts
-    : [...parts, partOf(place, { not: keywords.not ?? {} }, { kind: 'not', schema })]
+    : [...parts, partOf(pointer, { not: keywords.not ?? {} }, { kind: 'not', schema })]
 }
 
 function typeParts(source: SchemaSource): SchemaNode[] {
-  const { place, keywords, draft } = source
+  const { pointer, keywords, draft } = source
   const types = typeof keywords.type === 'string' ? [keywords.type] : [...stringsOf(keywords.type)]
   const typed = types.map((type) =>
-    partOf(place, { type, ...keywordsOfType(keywords, type, draft) }, shapeOfType(type, source)),
+    partOf(pointer, { type, ...keywordsOfType(keywords, type, draft) }, shapeOfType(type, source)),
   )
   const untyped = untypedGroups(keywords, types, draft).map((group) =>
-    partOf(place, keywordsOfGroup(keywords, group, draft), shapeOfType(group, source)),
+    partOf(pointer, keywordsOfGroup(keywords, group, draft), shapeOfType(group, source)),
   )
   if (!Array.isArray(keywords.type) || typed.length === 0) return [...typed, ...untyped]
   const union = { kind: 'combined', criterion: 'anyOf', members: typed } as const
-  return [partOf(place, { type: types }, union), ...untyped]
+  return [partOf(pointer, { type: types }, union), ...untyped]
 }
 
-function conditionParts({ place, keywords, draft }: SchemaSource): SchemaNode[] {
+function conditionParts({ pointer, keywords, draft }: SchemaSource): SchemaNode[] {
   const hasCondition = CONDITION_KEYWORDS.some((keyword) => keyword in keywords)
   if (!hasCondition || draft === 'draft-04' || draft === 'draft-06') return []
-  return [partOf(place, {}, { kind: 'condition' })]
+  return [partOf(pointer, {}, { kind: 'condition' })]
 }
 
 function shapeOfType(type: string, { keywords, reader }: SchemaSource): SchemaShape {

@@ -23,20 +23,20 @@ export function compareSchemas(context: RuleContext, previous: SchemaNode, next:
   else if (before.kind === 'array' && after.kind === 'array')
     compareArrays(context, { previous, next, before, after })
   else if (before.kind === 'enum' && after.kind === 'enum') {
-    compareEnums(context, { previous: before.values, next: after.values }, next.place)
+    compareEnums(context, { previous: before.values, next: after.values }, next.pointer)
   } else if (before.kind === 'combined' && after.kind === 'combined') {
-    compareCombined(context, { before, after, place: next.place })
+    compareCombined(context, { before, after, pointer: next.pointer })
   } else if (before.kind === 'const' && after.kind === 'const') {
     if (before.value === after.value) return
     context.report(
       'ENUM_ARRAY_CHANGED',
-      next.place,
+      next.pointer,
       `The value changes from ${before.value} to ${after.value}.`,
     )
   } else if (before.kind === 'not' && after.kind === 'not') {
     // `not` reverses the direction: the less it excludes, the more the schema accepts.
     if (context.accepts(after.schema, before.schema)) return
-    context.report('NOT_TYPE_EXTENDED', next.place, 'The new schema forbids more values.')
+    context.report('NOT_TYPE_EXTENDED', next.pointer, 'The new schema forbids more values.')
   } else if (before.kind !== after.kind) compareKinds(context, previous, next)
 }
 
@@ -52,8 +52,8 @@ const LENIENT: ReadonlySet<IncompatibilityType> = new Set<IncompatibilityType>([
 
 /** Compares two schemas with the LENIENT policy. */
 export function compareLeniently(context: RuleContext, previous: SchemaNode, next: SchemaNode): void {
-  const report: RuleContext['report'] = (type, place, message) => {
-    if (!LENIENT.has(type)) context.report(type, place, message)
+  const report: RuleContext['report'] = (type, pointer, message) => {
+    if (!LENIENT.has(type)) context.report(type, pointer, message)
   }
   compareSchemas({ ...context, report }, previous, next)
 }
@@ -63,7 +63,7 @@ function compareKinds(context: RuleContext, previous: SchemaNode, next: SchemaNo
   // Kafka Connect's decimals are numbers or strings, depending on its version.
   if (isConnectBytes(previous) && isConnectBytes(next)) return
   const change = `from ${kindName(previous)} to ${kindName(next)}`
-  context.report('TYPE_CHANGED', next.place, `The type changes ${change}.`)
+  context.report('TYPE_CHANGED', next.pointer, `The type changes ${change}.`)
 }
 
 /** True if only one of the schemas is a union, and one compatible member of this union is enough. */

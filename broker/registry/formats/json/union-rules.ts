@@ -7,7 +7,7 @@ import type { RuleContext } from './compatibility-rules.ts'
 import { maximumMatching } from './maximum-matching.ts'
 import type { CombinedShape, SchemaNode } from './schema-node.ts'
 
-/** A cache, because many pairs can contain the same union and converting its members to text is slow. */
+/** Caches the members of each union. Serializing them is slow, and many comparisons use the same union. */
 const distinctMembersByShape = new WeakMap<CombinedShape, ReadonlyMap<string, SchemaNode>>()
 
 /** The shapes of the previous and the next schema. */
@@ -15,34 +15,32 @@ export interface CombinedPair {
   readonly before: CombinedShape
   readonly after: CombinedShape
   /** The location in the new schema, as a JSON pointer. */
-  readonly place: string
+  readonly pointer: string
 }
 
-export function compareCombined(context: RuleContext, { before, after, place }: CombinedPair): void {
+export function compareCombined(context: RuleContext, { before, after, pointer }: CombinedPair): void {
   if (isCriterionNarrowed(before, after)) {
     const message = `The schema changes from ${before.criterion} to ${after.criterion}.`
-    context.report('COMBINED_TYPE_CHANGED', place, message)
+    context.report('COMBINED_TYPE_CHANGED', pointer, message)
     return
   }
   const previous = distinctMembers(before)
   const next = distinctMembers(after)
   if (previous.size < next.size && after.criterion === 'allOf') {
     const message = `allOf has ${next.size} schemas instead of ${previous.size}. Data needs to match all of them.`
-    context.report('PRODUCT_TYPE_EXTENDED', place, message)
+    context.report('PRODUCT_TYPE_EXTENDED', pointer, message)
   } else if (previous.size > next.size && before.criterion !== 'allOf') {
     const message = `${after.criterion} has ${next.size} schemas instead of ${previous.size}.`
-    context.report('SUM_TYPE_NARROWED', place, message)
+    context.report('SUM_TYPE_NARROWED', pointer, message)
   }
   const matched = maximumMatching(previous, next, (from, to) => context.accepts(from, to))
   if (matched < Math.min(previous.size, next.size)) {
     const message = `Only ${matched} of the ${previous.size} schemas in ${before.criterion} have a compatible schema in the new version.`
-    context.report('COMBINED_TYPE_SUBSCHEMAS_CHANGED', place, message)
+    context.report('COMBINED_TYPE_SUBSCHEMAS_CHANGED', pointer, message)
   }
 }
 
-/**
- * Returns the members. Replaces a member that has several parts with its parts, as in Confluent's registry.
- */
+/** Returns the subschemas. Flattens those that are marked `isUnwrapped`, as Confluent's registry does. */
 export function membersOf({ members }: CombinedShape): readonly SchemaNode[] {
   return members.flatMap((member) =>
     member.shape.kind === 'combined' && member.shape.isUnwrapped ? member.shape.members : [member],

@@ -13,7 +13,7 @@ export function compareStrings(context: RuleContext, previous: SchemaNode, next:
   compareLimits(context, { previous, next }, STRING_LIMITS)
   const [before, after] = [previous.keywords.pattern, next.keywords.pattern]
   if (typeof after !== 'string' || before === after) return
-  const path = pointerTo(next.place, 'pattern')
+  const path = pointerTo(next.pointer, 'pattern')
   if (typeof before !== 'string') context.report('PATTERN_ADDED', path, `The pattern ${after} is new.`)
   else context.report('PATTERN_CHANGED', path, `The pattern changes from ${before} to ${after}.`)
 }
@@ -22,13 +22,13 @@ export function compareNumericSchemas(context: RuleContext, previous: SchemaNode
   compareLimits(context, { previous, next }, NUMBER_LIMITS)
   compareMultipleOf(context, previous, next)
   const isNarrowed = isInteger(next) && !isInteger(previous)
-  if (isNarrowed) context.report('TYPE_NARROWED', next.place, 'The type changes from number to integer.')
+  if (isNarrowed) context.report('TYPE_NARROWED', next.pointer, 'The type changes from number to integer.')
 }
 
 function compareMultipleOf(context: RuleContext, previous: SchemaNode, next: SchemaNode): void {
   const [before, after] = [previous.keywords.multipleOf, next.keywords.multipleOf]
   if (!isJsonNumber(after)) return
-  const path = pointerTo(next.place, 'multipleOf')
+  const path = pointerTo(next.pointer, 'multipleOf')
   if (!isJsonNumber(before)) {
     context.report('MULTIPLE_OF_ADDED', path, `multipleOf ${numberText(after)} is new.`)
   } else if (compareNumbers(before, after) !== 0 && !isMultipleOf(before, after)) {
@@ -41,7 +41,7 @@ function compareMultipleOf(context: RuleContext, previous: SchemaNode, next: Sch
 export function compareEnums(
   context: RuleContext,
   { previous, next }: { readonly previous: ReadonlySet<string>; readonly next: ReadonlySet<string> },
-  place: string,
+  pointer: string,
 ): void {
   const removed = [...previous].filter((value) => !next.has(value))
   if (removed.length === 0) return
@@ -49,7 +49,7 @@ export function compareEnums(
   const overflowText =
     removed.length > MAX_NAMED_VALUES ? ` and ${removed.length - MAX_NAMED_VALUES} more` : ''
   const values = `${removed.slice(0, MAX_NAMED_VALUES).join(', ')}${overflowText}`
-  context.report(type, place, `The new schema does not allow ${values}.`)
+  context.report(type, pointer, `The new schema does not allow ${values}.`)
 }
 
 function isInteger({ shape }: SchemaNode): boolean {

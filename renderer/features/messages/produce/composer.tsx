@@ -32,7 +32,7 @@ import './produce.css'
 /** The Produce panel. Sends one record, or many from a template. */
 export function Composer(props: ComposerProps) {
   const { draft, setDraft } = useDraft(useConnectionId(), props.topic)
-  const modes = (
+  const modeSwitch = (
     <Segmented
       label="Produce"
       value={draft.isMany ? 'many' : 'one'}
@@ -43,10 +43,14 @@ export function Composer(props: ComposerProps) {
       onChange={(mode) => setDraft({ ...draft, isMany: mode === 'many' })}
     />
   )
-  return draft.isMany ? <ManyComposer {...props} modes={modes} /> : <OneComposer {...props} modes={modes} />
+  return draft.isMany ? (
+    <ManyComposer {...props} modeSwitch={modeSwitch} />
+  ) : (
+    <SingleRecordComposer {...props} modeSwitch={modeSwitch} />
+  )
 }
 
-function OneComposer(props: ComposerProps & { readonly modes: ReactNode }) {
+function SingleRecordComposer(props: ComposerProps & { readonly modeSwitch: ReactNode }) {
   const { topic, partitionCount, onClose } = props
   const { readOnlyReason } = useGuardedAction()
   const form = useMessageForm(props)
@@ -64,7 +68,7 @@ function OneComposer(props: ComposerProps & { readonly modes: ReactNode }) {
     >
       <header className="produce-bar">
         <h2>Produce</h2>
-        {props.modes}
+        {props.modeSwitch}
         <span className="fill" />
         <Outcome sender={sender} />
         {sender.isBusy && <Button onClick={sender.cancel}>Cancel</Button>}
@@ -166,7 +170,7 @@ function useMessageForm({ topic, onSent }: ComposerProps) {
   const sent = useSentList(connectionId, topic)
   const sender = useSend(topic, sent)
   const [seed, setSeed] = useState(newSeed)
-  const [blocked, setBlocked] = useState<readonly Problem[]>([])
+  const [blockingProblems, setBlockingProblems] = useState<readonly Problem[]>([])
   // Preparing a large value takes a few milliseconds. Deferring it keeps typing fast.
   const deferred = useDeferredValue(draft)
   const prepared = useMemo(
@@ -177,7 +181,7 @@ function useMessageForm({ topic, onSent }: ComposerProps) {
       }),
     [deferred, seed, keySchema.schema, valueSchema.schema],
   )
-  const submit = async (mayBeInvalidJson = false) => {
+  const submit = async (allowsInvalidJson = false) => {
     if (readOnlyReason !== null || sender.isBusy) return
     const schemas = await Promise.all([keySchema.load(), valueSchema.load()]).catch((error: unknown) => {
       sender.setProblem(errorMessage(error))
@@ -186,8 +190,8 @@ function useMessageForm({ topic, onSent }: ComposerProps) {
     if (schemas === null) return
     const [key, value] = schemas
     const final = prepareRecord(withSchemas(draft, { key, value }), { seed, nowMs: nowMs() })
-    const problems = final.problems.filter((problem) => !(problem.isOnlyJson && mayBeInvalidJson))
-    setBlocked(problems)
+    const problems = final.problems.filter((problem) => !(problem.canSendAsText && allowsInvalidJson))
+    setBlockingProblems(problems)
     sender.setProblem(problems[0]?.message ?? null)
     if (problems.length > 0) return
     const producedRecord = await sender.send({ prepared: final, draft })
@@ -205,8 +209,9 @@ function useMessageForm({ topic, onSent }: ComposerProps) {
     valueSchema: valueSchema.schema,
     sender,
     sent,
-    isBlockedByJson: blocked.length > 0 && blocked.every(({ isOnlyJson }) => isOnlyJson),
-    submit: (mayBeInvalidJson?: boolean) => void submit(mayBeInvalidJson),
+    isBlockedByJson:
+      blockingProblems.length > 0 && blockingProblems.every(({ canSendAsText }) => canSendAsText),
+    submit: (allowsInvalidJson?: boolean) => void submit(allowsInvalidJson),
     sendAgain: async ({ record, sizeBytes }: (typeof sent.entries)[number]) => {
       const producedRecord =
         record === null ? null : await sender.send({ prepared: { record, sizeBytes }, draft: null })

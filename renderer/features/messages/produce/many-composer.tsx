@@ -30,7 +30,7 @@ import { type RunControl, useRun } from './use-run.ts'
 import { ValueEditor } from './value-editor.tsx'
 
 /** Produces many records from a template: the plan before the start, and charts while it runs. */
-export function ManyComposer(props: ComposerProps & { readonly modes: ReactNode }) {
+export function ManyComposer(props: ComposerProps & { readonly modeSwitch: ReactNode }) {
   const { topic, onClose, onFollowRun } = props
   const { draft, setDraft } = useDraft(useConnectionId(), topic)
   const control = useRun(topic)
@@ -67,7 +67,7 @@ export function ManyComposer(props: ComposerProps & { readonly modes: ReactNode 
     >
       <header className="produce-bar">
         <h2>Produce</h2>
-        {props.modes}
+        {props.modeSwitch}
         <RunProgress run={run} />
         <RunButtons control={control} onStart={() => void start()} />
         <IconButton label="Close" icon={<X size={14} />} onClick={onClose} />

@@ -25,7 +25,7 @@ export interface Problem {
   readonly part: 'key' | 'value' | number
   readonly message: string
   /** True if the only problem is invalid JSON. The value can then be sent as text. */
-  readonly isOnlyJson: boolean
+  readonly canSendAsText: boolean
 }
 
 export interface Preparation {
@@ -49,7 +49,7 @@ export function prepareRecord(draft: ProduceDraft, values: TemplateValues): Prep
   const prepare = (payload: PayloadDraft, part: Problem['part'], context: TemplateContext) => {
     const number = part === 'key' ? 0 : part === 'value' ? 1 : part + 2
     const result = preparePayload(payload, { part: number, context: fillsTemplates ? context : null })
-    if (result.problem !== null) problems.push({ part, message: result.problem, isOnlyJson: false })
+    if (result.problem !== null) problems.push({ part, message: result.problem, canSendAsText: false })
     return result
   }
   const context = { ...values, index: sentCount, key: '' }
@@ -66,12 +66,12 @@ export function prepareRecord(draft: ProduceDraft, values: TemplateValues): Prep
       problems.push({
         part: 'value',
         message: `The value is not valid JSON. Line ${problem.line}: ${problem.message}.`,
-        isOnlyJson: !hasSchema,
+        canSendAsText: !hasSchema,
       })
   }
   const headers = draft.headers.map((header, index) => {
     if (header.key === '')
-      problems.push({ part: index, message: `Header ${index + 1} needs a name.`, isOnlyJson: false })
+      problems.push({ part: index, message: `Header ${index + 1} needs a name.`, canSendAsText: false })
     return { key: header.key, ...prepare(header.value, index, { ...context, key: keyText }) }
   })
   const sizeBytes = [key, value, ...headers].reduce((sum, part) => sum + Math.max(0, part.sizeBytes), 0)

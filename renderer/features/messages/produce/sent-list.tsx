@@ -10,7 +10,7 @@ export interface SentListProps {
   /** Shows the record in the grid. */
   readonly onShow: (entry: SentEntry) => void
   readonly onSendAgain: (entry: SentEntry) => void
-  /** Restores a message that was not stored. */
+  /** Loads a failed message back into the editor. */
   readonly onEdit: (entry: SentEntry) => void
   readonly onClear: () => void
 }

@@ -28,7 +28,7 @@ export function RunRow(props: RunRowProps) {
   const { model, state } = scan
   const isLive = scan.input?.from.type === 'live'
   const matchCount =
-    scan.areStaleRowsMatches && state !== 'failed'
+    scan.staleRowsMatchFilter && state !== 'failed'
       ? Math.max(scan.staleRows.length, model.matchedRecords)
       : model.matchedRecords
   const count = isFiltered || isLive ? matchCount : model.rows.length

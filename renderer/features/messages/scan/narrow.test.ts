@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { type RecordFilter, type RecordPreview, type ScanInput, searchFilter } from '#contract/messages'
 import { ConnectionId } from '#contract/values'
-import { continueLive, continueNarrowed, matchingRows } from './narrow.ts'
+import { continueLive, continueWithAddedFilters, matchingRows } from './narrow.ts'
 import { applyEvents, EMPTY_SCAN } from './scan-model.ts'
 
 const INPUT: ScanInput = {
@@ -95,12 +95,12 @@ const read = (scannedRecords: number, rest: { partition: number; from: number; t
     INPUT,
   )
 
-describe('continueNarrowed', () => {
+describe('continueWithAddedFilters', () => {
   const next = { ...INPUT, filters: [total] }
 
   it('keeps the matches of a long scan, and continues with the other ranges', () => {
     const rest = [{ partition: 0, from: 0, to: 1 }]
-    const continuation = continueNarrowed(read(20_000, rest), INPUT, next)
+    const continuation = continueWithAddedFilters(read(20_000, rest), INPUT, next)
     expect(offsetsOf(continuation?.model.rows)).toEqual([3])
     expect(continuation).toMatchObject({
       model: { matchedRecords: 1, scannedRecords: 20_000 },
@@ -109,7 +109,7 @@ describe('continueNarrowed', () => {
   })
 
   it('returns null for a short scan, which is repeated to find the latest records', () => {
-    expect(continueNarrowed(read(500, []), INPUT, next)).toBeNull()
+    expect(continueWithAddedFilters(read(500, []), INPUT, next)).toBeNull()
   })
 })
 

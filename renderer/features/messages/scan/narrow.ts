@@ -1,4 +1,4 @@
-/** Applies new conditions to the loaded rows, so that they are shown before the next scan returns records. */
+/** Filters the loaded rows, so that the UI can show matches before the next scan returns records. */
 import type { RecordPreview, ScanInput, ScanRange } from '#contract/messages'
 import { compileRowTest } from './row-test.ts'
 import { EMPTY_SCAN, resume, type ScanModel } from './scan-model.ts'
@@ -7,7 +7,7 @@ import { NEWEST_RECORDS } from './scan-request.ts'
 /** The loaded rows that satisfy the conditions of the next scan. */
 interface MatchingRows {
   readonly rows: readonly RecordPreview[]
-  /** Whether these are all matches in the part of the range that was read. */
+  /** True if `rows` contains every match in the offsets read so far. */
   readonly isComplete: boolean
 }
 
@@ -41,10 +41,14 @@ export interface Continuation {
 }
 
 /**
- * Continues a long scan with more conditions. Returns null if all records must be read again. A short scan is always
- * repeated, because it then also finds the latest records.
+ * Continues a long scan with more conditions. Returns null if all records must be read again. A short scan always
+ * restarts, so that it also finds new records.
  */
-export function continueNarrowed(model: ScanModel, before: ScanInput, next: ScanInput): Continuation | null {
+export function continueWithAddedFilters(
+  model: ScanModel,
+  before: ScanInput,
+  next: ScanInput,
+): Continuation | null {
   if (model.scannedRecords <= NEWEST_RECORDS) return null
   const resumed = resume(model)
   const matching = matchingRows(resumed.rows, before, next)
@@ -66,7 +70,7 @@ export function continueNarrowed(model: ScanModel, before: ScanInput, next: Scan
 /** Continues a live tail from its last offsets after the conditions change, so that no record is missed. */
 export function continueLive(model: ScanModel, before: ScanInput, next: ScanInput): Continuation | null {
   const nextOffsets = new Map(model.rest.map(({ partition, from }) => [partition, from]))
-  // The next scan reads later rows again.
+  // Drop rows at or after the resume offset: the next scan reads them again.
   const returnedRows = model.rows.filter(
     ({ partition, offset }) => offset < (nextOffsets.get(partition) ?? Number.POSITIVE_INFINITY),
   )

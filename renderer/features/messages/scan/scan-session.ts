@@ -9,7 +9,7 @@ import type { RecordPreview, ScanEvent, ScanInput } from '#contract/messages'
 import { createStore, type Store } from '../../../lib/create-store.ts'
 import { nowMs } from '../../../lib/now.ts'
 import { addSample, type LiveSample } from './live-series.ts'
-import { type Continuation, continueLive, continueNarrowed, matchingRows } from './narrow.ts'
+import { type Continuation, continueLive, continueWithAddedFilters, matchingRows } from './narrow.ts'
 import { applyEvents, EMPTY_SCAN, resume, type ScanModel } from './scan-model.ts'
 
 /** Minimum time between two updates of the page. */
@@ -26,7 +26,7 @@ export interface ScanSnapshot {
    * Whether the stale rows satisfy the new conditions. If so, they are shown until this scan has found the same number
    * of rows.
    */
-  readonly areStaleRowsMatches: boolean
+  readonly staleRowsMatchFilter: boolean
   readonly samples: readonly LiveSample[]
 }
 
@@ -36,7 +36,7 @@ const IDLE: ScanSnapshot = {
   state: 'idle',
   error: null,
   staleRows: [],
-  areStaleRowsMatches: false,
+  staleRowsMatchFilter: false,
   samples: [],
 }
 
@@ -52,7 +52,9 @@ export class ScanSession {
   readonly store: Store<ScanSnapshot> = createStore<ScanSnapshot>(IDLE)
   #key: string | null = null
   #rangeKey: string | null = null
-  /** The last records that a scan of this range returned. They can be filtered while the cluster does not respond. */
+  /**
+   * The last records that a scan of this range returned. The user can filter them even if the cluster is unreachable.
+   */
   #loaded: { readonly rows: readonly RecordPreview[]; readonly input: ScanInput } | null = null
   #abort = new AbortController()
   #gate = new Gate()
@@ -61,7 +63,7 @@ export class ScanSession {
    * Starts a scan, unless the current scan has the same key. If only the conditions have changed, the loaded rows that
    * satisfy them are shown immediately.
    */
-  show(client: AppClient, { key, rangeKey, input }: ScanStart): void {
+  ensureStarted(client: AppClient, { key, rangeKey, input }: ScanStart): void {
     if (key === this.#key) return
     const isSameRange = rangeKey === this.#rangeKey
     this.#key = key
@@ -73,8 +75,8 @@ export class ScanSession {
       this.#run(client, { ...IDLE, input, staleRows: model.rows.length > 0 ? model.rows : staleRows })
       return
     }
-    const narrow = input.from.type === 'live' ? continueLive : continueNarrowed
-    const continuation = state === 'failed' ? null : narrow(model, before, input)
+    const continueScan = input.from.type === 'live' ? continueLive : continueWithAddedFilters
+    const continuation = state === 'failed' ? null : continueScan(model, before, input)
     if (continuation !== null) {
       this.#continue(client, input, continuation)
       return
@@ -84,7 +86,7 @@ export class ScanSession {
       ...IDLE,
       input,
       staleRows: matching?.rows ?? this.#loaded.rows,
-      areStaleRowsMatches: matching !== null,
+      staleRowsMatchFilter: matching !== null,
     })
   }
 
@@ -197,8 +199,8 @@ function withEvents(snapshot: ScanSnapshot, events: readonly ScanEvent[], input:
   }
 }
 
-function hasReplacedStaleRows({ staleRows, areStaleRowsMatches }: ScanSnapshot, rowCount: number): boolean {
-  return rowCount > 0 && (!areStaleRowsMatches || rowCount >= staleRows.length)
+function hasReplacedStaleRows({ staleRows, staleRowsMatchFilter }: ScanSnapshot, rowCount: number): boolean {
+  return rowCount > 0 && (!staleRowsMatchFilter || rowCount >= staleRows.length)
 }
 
 /** While the gate is closed, the consumer of a stream waits. */

@@ -25,7 +25,7 @@ export function useScan(request: ScanStart | null): Scan {
   const session = useMemo(() => sessionOf(path, maskingKey), [path, maskingKey])
   const snapshot = useStore(session.store)
   useEffect(() => {
-    if (request !== null) session.show(client, request)
+    if (request !== null) session.ensureStarted(client, request)
   }, [session, client, request])
   return useMemo(
     () => ({

@@ -5,7 +5,7 @@ import type { TimeRange } from '../../ui/charts/time-series.ts'
 import type { RunAction } from './queries.ts'
 
 /** The state that all charts of the page share. */
-export interface Board {
+export interface ChartContext {
   readonly range: TimeRange
   /** Changes when the charts must load again. */
   readonly refreshedAtMs: number

@@ -8,7 +8,7 @@ import { JsonStore } from './json-store.ts'
 
 const Plans = z.record(z.string(), z.array(ClusterChange))
 
-export class PlanStore {
+export class StagedChangesStore {
   readonly #store: JsonStore<z.infer<typeof Plans>>
   readonly #listeners = new Set<() => void>()
 
