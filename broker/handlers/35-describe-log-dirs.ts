@@ -18,8 +18,11 @@ export const describeLogDirsHandler = brokerHandler({
   versions: { min: 1, max: 5 },
   async handle(request, { services, session }) {
     session.requireCluster('DESCRIBE')
-    // The log of a new partition may not be open yet.
-    await services.replicas.whenUpToDate()
+    // The log of a new partition may not be open yet. `find` opens it without waiting for other partitions.
+    if (request.topics === null) await services.replicas.whenUpToDate()
+    for (const { topic, partitions } of request.topics ?? []) {
+      for (const partition of partitions) services.replicas.find(topic, partition)
+    }
     const requested =
       request.topics === null
         ? null

@@ -34,6 +34,8 @@ export async function describeLogDirs(
         const response = await core.request(describeLogDirsApi, () => ({ topics }), {
           broker: brokerId,
           scope,
+          // Describing all partitions can take seconds, and would delay other requests on the shared connection.
+          ...(topics === null ? { connectionName: 'log-dirs' } : {}),
         })
         return new Map([
           [brokerId, errorOf(response.errorCode, null, 'Describe') ?? summaryOf(brokerId, response)],
