@@ -59,10 +59,11 @@ async function createTopics(client: KafkaClient): Promise<void> {
   ])
   for (let start = 0; start < TOPIC_COUNT; start += TOPICS_PER_REQUEST) {
     const names = Array.from({ length: TOPICS_PER_REQUEST }, (_, index) => topicName(start + index))
-    await client.admin.createTopics(
+    const results = await client.admin.createTopics(
       names.map((name) => ({ ...singlePartition, name })),
       { timeoutMs: 120_000 },
     )
+    for (const { error } of results) if (error !== null) throw error
   }
 }
 
