@@ -60,9 +60,9 @@ export interface TimestampProps {
   readonly ms: RecordTime | null
   /**
    * `time`: the time, with the date if it is not today. `short`: the same, but without milliseconds after a date.
-   * `full`: date and time. `ago`: relative time.
+   * `full`: date and time. `timeOfDay`: the time, with the date only for screen readers. `ago`: relative time.
    */
-  readonly form?: 'time' | 'short' | 'full' | 'ago'
+  readonly form?: 'time' | 'short' | 'full' | 'timeOfDay' | 'ago'
 }
 
 /** A time in the time zone of the settings. The tooltip has the time with its offset. */
@@ -84,7 +84,8 @@ export function Timestamp({ ms: time, form = 'time' }: TimestampProps) {
       dateTime={new Date(ms).toISOString()}
       title={form === 'ago' ? formatIso(ms, timeZone) : `${ago} · ${formatIso(ms, timeZone)} · ${ms}`}
     >
-      {form === 'ago' ? ago : `${hasDate ? `${date} ` : ''}${exactTime}`}
+      {hasDate && form === 'timeOfDay' && <span className="visually-hidden">{date} </span>}
+      {form === 'ago' ? ago : `${hasDate && form !== 'timeOfDay' ? `${date} ` : ''}${exactTime}`}
     </time>
   )
 }

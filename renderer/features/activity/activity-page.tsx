@@ -5,6 +5,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { useLatest } from '../../bridge/use-stream.ts'
 import { useConnections } from '../../domain/connection-context.tsx'
 import { Failure } from '../../domain/describe-error.tsx'
+import { useSettings } from '../../domain/settings-context.tsx'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { asText } from '../../lib/local-store.ts'
 import { nowMs } from '../../lib/now.ts'
@@ -17,6 +18,7 @@ import { Segmented } from '../../ui/segmented.tsx'
 import { SelectField } from '../../ui/select-field.tsx'
 import { StatusScope, setInspectorOpen } from '../../ui/slots.tsx'
 import { activityColumns } from './columns.tsx'
+import { dayHeading } from './day-heading.ts'
 import { EntryInspector } from './entry-inspector.tsx'
 import { JobRows } from './job-rows.tsx'
 import './activity.css'
@@ -42,6 +44,7 @@ const asPeriod = (value: unknown) => PERIODS.find((period) => period.value === v
 /** Running jobs, and below them the log of all changes and ended jobs. */
 export function ActivityPage() {
   const { profiles } = useConnections()
+  const { timeZone } = useSettings().settings
   const [search, setSearch] = usePageState('search', '', asText)
   const [show, setShow] = usePageState<ActivityFilter['show']>('show', 'all', asShow)
   const [connection, setConnection] = usePageState('connection', ALL_CONNECTIONS, asText)
@@ -96,6 +99,7 @@ export function ActivityPage() {
         rows={entries}
         rowKey={({ id }) => String(id)}
         columns={activityColumns}
+        headingOf={({ timeMs }) => dayHeading(timeMs, { nowMs: nowMs(), timeZone })}
         storageKey="activity"
         isLoading={log.latest === undefined && log.error === null}
         error={

@@ -7,8 +7,14 @@ import { propertyValues } from './property-values.ts'
 import { UndoCell } from './undo-cell.tsx'
 
 export const activityColumns: readonly Column<ActivityEntry>[] = [
-  { id: 'time', header: 'Time', width: 182, isPinned: true, cell: ({ timeMs }) => <Timestamp ms={timeMs} /> },
-  { id: 'action', header: 'Action', width: 116, cell: ({ action }) => action },
+  {
+    id: 'time',
+    header: 'Time',
+    width: 116,
+    isPinned: true,
+    cell: ({ timeMs }) => <Timestamp ms={timeMs} form="timeOfDay" />,
+  },
+  { id: 'action', header: 'Action', width: 140, cell: ({ action }) => action },
   {
     id: 'object',
     header: 'On',
@@ -21,7 +27,7 @@ export const activityColumns: readonly Column<ActivityEntry>[] = [
       </span>
     ),
   },
-  { id: 'values', header: 'Before and after', width: 260, cell: (entry) => <Values entry={entry} /> },
+  { id: 'values', header: 'Before and after', width: 300, cell: (entry) => <Values entry={entry} /> },
   {
     id: 'result',
     header: 'Result',

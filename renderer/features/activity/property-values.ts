@@ -14,7 +14,7 @@ export function propertyValues({ before, after }: Pick<ActivityEntry, 'before' |
   const left = before === null ? null : PROPERTY.exec(before)
   const right = after === null ? null : PROPERTY.exec(after)
   const property = left?.[1] ?? right?.[1] ?? null
-  const isSame = property !== null && (right === null || right[1] === property)
+  const isSame = property !== null && (after === null || right?.[1] === property)
   if (!isSame) return { property: null, before, after }
   return { property, before: left?.[2] ?? null, after: right?.[2] ?? null }
 }

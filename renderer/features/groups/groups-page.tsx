@@ -102,6 +102,7 @@ export function GroupsPage() {
         isSorted
         rowKey={groupRowKey}
         columns={groupColumns}
+        reusesRows
         storageKey="groups"
         memory={memory}
         isLoading={list.isPending}

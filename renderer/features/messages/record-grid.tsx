@@ -71,6 +71,7 @@ export function RecordGrid(props: RecordGridProps) {
         rowKey={recordKey}
         columns={columns}
         rowTone={(row) => (row === justSent?.row ? 'good' : undefined)}
+        reusesRows
         storageKey="records"
         isLoading={isBusy && rows.length === 0 && !isLive && props.problem === null}
         initialActiveKey={storedKey}

@@ -137,6 +137,7 @@ export function SchemasPage() {
             isSorted
             rowKey={subjectRowKey}
             columns={subjectColumns}
+            reusesRows
             storageKey="schemas"
             memory={memory}
             isLoading={list.isPending}

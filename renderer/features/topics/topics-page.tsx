@@ -113,6 +113,7 @@ export function TopicsPage() {
         isSorted
         rowKey={topicRowKey}
         columns={topicColumns}
+        reusesRows
         storageKey="topics"
         memory={memory}
         isLoading={list.isPending}

@@ -66,6 +66,15 @@ beforeEach(() => {
 })
 
 describe('a data table', () => {
+  it('shows one heading above consecutive rows with the same heading', async () => {
+    const { grid } = await renderTable({ headingOf: ({ records }) => (records > 20 ? 'Large' : 'Small') })
+    const textsFromTop = () =>
+      [...grid.element().querySelectorAll('.table-body > *')]
+        .toSorted((a, b) => a.getBoundingClientRect().top - b.getBoundingClientRect().top)
+        .map(({ textContent }) => textContent)
+    await expect.poll(textsFromTop).toEqual(['Large', 'orders30', 'Small', 'payments10', 'clicks20'])
+  })
+
   it('moves between rows, opens them and previews them with the keyboard', async () => {
     const onOpen = vi.fn()
     const onPreview = vi.fn()

@@ -22,14 +22,14 @@ import { ContextMenu, type MenuEntry } from '../menu.tsx'
 import { useScrollMemory } from '../scroll-memory.ts'
 import { columnEntries } from './column-menu.tsx'
 import { type Column, type ColumnLayout, gridTemplate, type Sort, visibleColumns } from './columns.ts'
-import { InGrid } from './in-grid.ts'
 import { SelectAll } from './select-all.tsx'
+import { TableBody } from './table-body.tsx'
 import { TableHeader } from './table-header.tsx'
-import { type RowActions, TableRow } from './table-row.tsx'
+import type { RowActions, RowTone } from './table-row.tsx'
 import { TableSkeleton } from './table-skeleton.tsx'
 import { type TableMemory, useTableMemory } from './use-column-layout.ts'
 import { gridKeyHandler } from './use-grid-keys.ts'
-import { HEADER_HEIGHT, type Selection, useGridRows, useVisibleRows } from './use-grid-rows.ts'
+import { type Selection, useGridRows, useVisibleRows } from './use-grid-rows.ts'
 import './data-table.css'
 
 export interface DataTableHandle {
@@ -67,7 +67,11 @@ export interface DataTableProps<Row> {
   /** The text that Ctrl/Cmd-C copies; the row key by default. */
   readonly copyText?: (row: Row) => string
   /** Background of special rows. A cell must name the reason too. */
-  readonly rowTone?: (row: Row) => 'good' | 'bad' | 'notice' | 'marked' | undefined
+  readonly rowTone?: (row: Row) => RowTone | undefined
+  /** Consecutive rows with the same text get one heading. Screen readers skip it, so a cell must contain the same fact. */
+  readonly headingOf?: (row: Row) => string
+  /** Speeds up scrolling with the mouse: new rows reuse the components of removed rows. The cells must have no state. */
+  readonly reusesRows?: boolean
   /** Shows a skeleton in place of rows. */
   readonly isLoading?: boolean
   /** An `ErrorState` that replaces the rows. */
@@ -109,6 +113,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     sort: props.isSorted === true ? null : sort,
     selection,
     onActiveChange: props.onActiveChange,
+    headingOf: props.headingOf,
     scroller,
     initialActiveKey: props.initialActiveKey ?? null,
   })
@@ -206,34 +211,17 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
           <TableSkeleton columns={shownColumns} hasSelection={selection !== undefined} />
         )}
         {replacement === undefined && props.isLoading !== true && (
-          <InGrid value={true}>
-            <div
-              role="rowgroup"
-              className="table-body"
-              style={{ height: virtualizer.getTotalSize() }}
-              onMouseDown={props.onOpen && preventTextSelection}
-            >
-              {items.map((item) => {
-                const row = sorted[item.index]
-                if (row === undefined) return null
-                const key = rowKey(row)
-                return (
-                  <TableRow
-                    key={key}
-                    id={`${id}-row-${item.index}`}
-                    row={row}
-                    columns={shownColumns}
-                    index={item.index}
-                    top={item.start - HEADER_HEIGHT}
-                    isActive={item.index === activeIndex}
-                    isSelected={selection?.selected.has(key)}
-                    tone={props.rowTone?.(row)}
-                    actions={rowActions}
-                  />
-                )
-              })}
-            </div>
-          </InGrid>
+          <TableBody
+            id={id}
+            grid={grid}
+            rowKey={rowKey}
+            columns={shownColumns}
+            selected={selection?.selected}
+            rowTone={props.rowTone}
+            reusesRows={props.reusesRows === true}
+            actions={rowActions}
+            onMouseDown={props.onOpen && preventTextSelection}
+          />
         )}
       </div>
       {replacement !== undefined && <div className="table-replacement">{replacement}</div>}

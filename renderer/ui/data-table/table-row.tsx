@@ -3,6 +3,8 @@ import { cx } from '../../lib/cx.ts'
 import type { Column } from './columns.ts'
 import { RowCheckbox } from './row-checkbox.tsx'
 
+export type RowTone = 'good' | 'bad' | 'notice' | 'marked'
+
 export interface TableRowProps<Row> {
   readonly id: string
   readonly row: Row
@@ -12,7 +14,7 @@ export interface TableRowProps<Row> {
   readonly isActive: boolean
   /** Undefined if the table has no selection. */
   readonly isSelected: boolean | undefined
-  readonly tone: 'good' | 'bad' | 'notice' | 'marked' | undefined
+  readonly tone: RowTone | undefined
   /** A stable ref with the current handlers, so that unchanged rows do not re-render. */
   readonly actions: RefObject<RowActions | null>
 }

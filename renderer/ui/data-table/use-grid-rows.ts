@@ -17,6 +17,7 @@ export interface GridRowsOptions<Row> {
   readonly sort: Sort | null
   readonly selection: Selection | undefined
   readonly onActiveChange: ((row: Row | null) => void) | undefined
+  readonly headingOf: ((row: Row) => string) | undefined
   readonly scroller: RefObject<HTMLDivElement | null>
   readonly initialActiveKey: string | null
 }
@@ -27,7 +28,7 @@ const OVERSCAN_ROWS = 8
 
 /** The sorted, visible, active and selected rows of a grid. */
 export function useGridRows<Row>(options: GridRowsOptions<Row>) {
-  const { rows, rowKey, columns, sort, selection, scroller } = options
+  const { rows, rowKey, columns, sort, selection, headingOf, scroller } = options
   const [activeKey, setActiveKey] = useState(options.initialActiveKey)
   const [anchorKey, setAnchorKey] = useState<string | null>(null)
   const rowHeight = useRowHeight()
@@ -36,15 +37,16 @@ export function useGridRows<Row>(options: GridRowsOptions<Row>) {
     () => (activeKey === null ? -1 : sorted.findIndex((row) => rowKey(row) === activeKey)),
     [sorted, rowKey, activeKey],
   )
+  const headings = useMemo(() => headingsOf(sorted, headingOf), [sorted, headingOf])
   const virtualizer = useVirtualizer({
     count: sorted.length,
     getScrollElement: () => scroller.current,
-    estimateSize: () => rowHeight,
+    estimateSize: (index) => (headings.has(index) ? 2 * rowHeight : rowHeight),
     overscan: OVERSCAN_ROWS,
     scrollPaddingStart: HEADER_HEIGHT,
     scrollMargin: HEADER_HEIGHT,
   })
-  useEffect(() => virtualizer.measure(), [virtualizer, rowHeight])
+  useEffect(() => virtualizer.measure(), [virtualizer, rowHeight, headings])
 
   const withRow =
     (action: ((row: Row) => void) | undefined) =>
@@ -60,8 +62,10 @@ export function useGridRows<Row>(options: GridRowsOptions<Row>) {
     sorted,
     activeIndex,
     virtualizer,
+    headings,
+    rowHeight,
     /** Number of visible rows, minus an overlap of two. */
-    pageSize: Math.max(1, Math.floor((scroller.current?.clientHeight ?? 400) / rowHeight) - 2),
+    pageSize: Math.max(1, Math.floor((virtualizer.scrollRect?.height ?? 400) / rowHeight) - 2),
     withRow,
     /** Makes a row active and does not scroll. */
     point,
@@ -87,6 +91,18 @@ export function useGridRows<Row>(options: GridRowsOptions<Row>) {
     },
     selectAll: () => selection?.onChange(new Set(sorted.map(rowKey))),
   }
+}
+
+const NO_HEADINGS: ReadonlyMap<number, string> = new Map()
+
+/** Returns the headings by the index of the row below them. */
+function headingsOf<Row>(
+  rows: readonly Row[],
+  headingOf: ((row: Row) => string) | undefined,
+): ReadonlyMap<number, string> {
+  if (headingOf === undefined) return NO_HEADINGS
+  const texts = rows.map(headingOf)
+  return new Map([...texts.entries()].filter(([index, text]) => text !== texts[index - 1]))
 }
 
 const VISIBLE_ROWS_DELAY_MS = 150

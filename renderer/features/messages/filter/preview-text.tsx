@@ -71,7 +71,8 @@ function renderPlainText(text: string, { start, end }: Match, isJson: boolean): 
   let at = 0
   for (const { index, 0: punctuation } of part.matchAll(PUNCTUATION)) {
     if (index > at) nodes.push(part.slice(at, index))
-    nodes.push(<i key={start + index}>{punctuation}</i>)
+    // The key does not depend on the text, so that a reused row keeps its elements.
+    nodes.push(<i key={`${start}-${nodes.length}`}>{punctuation}</i>)
     at = index + punctuation.length
   }
   if (at < part.length) nodes.push(part.slice(at))
