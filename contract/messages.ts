@@ -13,7 +13,7 @@ export const PREVIEW_CHARACTERS = 2_048
 export const MAX_WHOLE_VALUE_BYTES = 524_288
 
 /** Size of one part of a large value: small enough that the UI stays responsive. Divisible by 3 for base64. */
-export const VALUE_PART_BYTES = 393_216
+export const VALUE_PART_BYTES = 196_608
 
 /** Maximum number of records that one scan returns. */
 export const MAX_SCAN_RECORDS = 100_000
@@ -418,6 +418,7 @@ export const messages = {
     doc: 'The whole value of a record, in parts.',
     input: RecordInput,
     item: ValuePart,
+    maxUnread: 2,
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error'],
   }),
 } as const

@@ -4,6 +4,7 @@ import type { Payload, PayloadFormats, RecordDetail, ValuePart } from '#contract
 import type { ConnectionId } from '#contract/values'
 import { connectionKey } from '../../../domain/queries.ts'
 import { HAS_RECORDS } from '../../../domain/use-masking.ts'
+import { nextFrame } from '../../../lib/next-frame.ts'
 
 export interface RecordAddress {
   readonly topic: string
@@ -41,9 +42,13 @@ export function recordQuery(client: AppClient, connectionId: ConnectionId, addre
       const parts: ValuePart[] = []
       for await (const part of client.messages.readValue({ connectionId, ...address }, { signal })) {
         parts.push(part)
+        // The browser handles waiting messages before it paints, so a fast stream would pause the page.
+        await nextFrame()
       }
       signal.throwIfAborted()
-      return { ...record, value: joinParts(record.value, parts) }
+      const value = joinParts(record.value, parts)
+      await nextFrame() // joining and rendering are both slow
+      return { ...record, value }
     },
   })
 }
