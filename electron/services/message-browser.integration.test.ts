@@ -317,6 +317,20 @@ describe('a search', () => {
     expect(rows[0]?.value.excerpt).toMatch(/^ä+","note":"Needle b+$/)
   })
 
+  it('includes the headers in the size of an opened record, as in its row', async () => {
+    await makeTopic('sized')
+    const producer = client.producer({ lingerMs: 0 })
+    const headers = [{ key: 'trace', value: Buffer.from('t1') }]
+    await producer.send({ topic: 'sized', partition: 0, key: null, value: Buffer.from('order'), headers })
+    await producer.close()
+    const rowSizes: number[] = []
+    for await (const event of messages.scan(inputFor('sized', {}), context())) {
+      if (event.type === 'records') rowSizes.push(...event.records.map(({ sizeBytes }) => sizeBytes))
+    }
+    const address = { connectionId, topic: 'sized', topicId: null, partition: 0, offset: 0 }
+    expect(rowSizes).toEqual([(await messages.get(address, context())).sizeBytes])
+  })
+
   it('finds text within a key, value or header, but not across them', async () => {
     await makeTopic('searched')
     const producer = client.producer({ lingerMs: 0 })

@@ -71,8 +71,8 @@ export interface TopicTabProps {
 }
 
 export interface MessagesTabProps extends TopicTabProps {
-  /** The sum of the end offsets of all partitions. It increases when the topic receives records. */
-  readonly endOffsetSum: number
+  /** The end offset of each partition; 0 if it is unknown. */
+  readonly endOffsets: readonly number[]
 }
 
 export interface OffsetResetProps {

@@ -14,7 +14,6 @@ export interface RowSource extends Pick<RecordPreview, 'topicId' | 'partition'> 
 export function rowOf(record: RecordView, batch: BatchHeader, source: RowSource): RecordPreview {
   const key = record.key()
   const value = record.value()
-  const headerBytes = record.headerCount === 0 ? 0 : record.end - record.headersStart
   return {
     topicId: source.topicId,
     partition: source.partition,
@@ -24,6 +23,11 @@ export function rowOf(record: RecordView, batch: BatchHeader, source: RowSource)
     key: previewOf(key, source.formats.key, source.textOf('key')),
     value: previewOf(value, source.formats.value, source.textOf('value')),
     headerCount: record.headerCount,
-    sizeBytes: (key?.length ?? 0) + (value?.length ?? 0) + headerBytes,
+    sizeBytes: (key?.length ?? 0) + (value?.length ?? 0) + headerBytesOf(record),
   }
+}
+
+/** Returns the encoded size of the headers of a record. */
+export function headerBytesOf(record: RecordView): number {
+  return record.headerCount === 0 ? 0 : record.end - record.headersStart
 }

@@ -17,6 +17,7 @@ import { maskDetail, maskPayload } from './mask-records.ts'
 import { payloadOf, splitPayload } from './payload.ts'
 import type { readerContract } from './reader-contract.ts'
 import { readPayloads } from './record-payload.ts'
+import { headerBytesOf } from './record-rows.ts'
 import { scan } from './scan.ts'
 
 export interface RecordsServiceOptions {
@@ -117,7 +118,7 @@ async function readDetail(
     compression: batch.compression,
     producerId: int64ToJson(batch.producerId),
     isTransactional: batch.isTransactional,
-    sizeBytes: (key?.length ?? 0) + (value?.length ?? 0),
+    sizeBytes: (key?.length ?? 0) + (value?.length ?? 0) + headerBytesOf(record),
     key: await payloads.readWhole('key'),
     value: await payloads.readStart('value'),
     headers: await Promise.all(

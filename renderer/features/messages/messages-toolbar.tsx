@@ -65,7 +65,7 @@ export function MessagesToolbar(props: MessagesToolbarProps) {
       {shownProblem !== null && (
         <p className="filter-problem" role="alert">
           {shownProblem}
-          {filterError !== null && scan.staleRows.length > 0 && ' The list shows the earlier records.'}
+          {filterError !== null && scan.staleRows.length > 0 && ' The list shows the previous result.'}
         </p>
       )}
     </>

@@ -55,16 +55,17 @@ export function NoRecords(props: NoRecordsProps) {
 
 function NoneExist({ scan, topic, isWholeTopic, onProduce }: NoRecordsProps) {
   const isEmpty = isWholeTopic && skippedBatches(scan.model).length === 0
+  const scope = (scan.input?.partitions.length ?? 0) > 0 ? 'partitions and range' : 'range'
   return (
     <EmptyState
       title={isEmpty ? 'No records yet' : 'No records here'}
       action={<Button onClick={onProduce}>Produce a record</Button>}
     >
       {skippedBatches(scan.model).length > 0
-        ? `${topic} has no readable records in the selected range.`
+        ? `${topic} has no readable records in the selected ${scope}.`
         : isEmpty
           ? `${topic} is empty.`
-          : `${topic} has no records in the selected range.`}
+          : `${topic} has no records in the selected ${scope}.`}
     </EmptyState>
   )
 }

@@ -27,7 +27,7 @@ export interface Messages extends TopicFormats {
   readonly histogram: Histogram | null
 }
 
-export function useMessages({ topic, partitionCount, endOffsetSum }: MessagesTabProps): Messages {
+export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabProps): Messages {
   const connectionId = useConnectionId()
   const { path } = useCurrentPage()
   const { settings } = useSettings()
@@ -62,7 +62,7 @@ export function useMessages({ topic, partitionCount, endOffsetSum }: MessagesTab
   const histogram = useHistogram(request.isReady ? request.input : null, refreshCount)
   const { state: scanState } = scan
   const refresh = useCallback(() => setRefreshCount(refreshCount + 1), [refreshCount, setRefreshCount])
-  useFirstRecords(scan, endOffsetSum, refresh)
+  useFirstRecords(scan, endOffsets, refresh)
   return {
     view,
     change: useCallback(
@@ -83,11 +83,19 @@ export function useMessages({ topic, partitionCount, endOffsetSum }: MessagesTab
   }
 }
 
-/** Refreshes an empty result when the topic receives records. */
-function useFirstRecords({ state, model, input }: Scan, endOffsetSum: number, refresh: () => void): void {
+/** Refreshes an empty result when its partitions receive records. */
+function useFirstRecords(
+  { state, model, input }: Scan,
+  endOffsets: readonly number[],
+  refresh: () => void,
+): void {
   const checkedSum = useRef(0)
-  const isWholeTopic = input?.from.type === 'earliest' && input.to.type === 'latest'
-  const isEmpty = isWholeTopic && state === 'ended' && model.end === 'end' && model.scannedRecords === 0
+  const partitions = input?.partitions ?? []
+  const endOffsetSum = endOffsets
+    .filter((_, partition) => partitions.length === 0 || partitions.includes(partition))
+    .reduce((sum, endOffset) => sum + endOffset, 0)
+  const isWholeLog = input?.from.type === 'earliest' && input.to.type === 'latest'
+  const isEmpty = isWholeLog && state === 'ended' && model.end === 'end' && model.scannedRecords === 0
   useEffect(() => {
     if (!isEmpty || endOffsetSum === checkedSum.current) return
     checkedSum.current = endOffsetSum

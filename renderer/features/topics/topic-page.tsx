@@ -153,7 +153,7 @@ function TabContent({
           key={maskingKey}
           topic={name}
           partitionCount={detail.partitions.length}
-          endOffsetSum={detail.partitions.reduce((sum, { endOffset }) => sum + (endOffset ?? 0), 0)}
+          endOffsets={detail.partitions.map(({ endOffset }) => endOffset ?? 0)}
         />
       )
     case 'partitions':
