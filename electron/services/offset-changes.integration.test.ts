@@ -272,6 +272,7 @@ describe('a share group', () => {
     expect(activity.at(-1)?.command).toMatch(/^kafka-share-groups\.sh .* --delete-offsets --topic /)
     await service.restore({ ...group, snapshotId }, context())
     expect(await offsets()).toEqual([3, 3])
+    expect(activity.slice(-2).map(({ action }) => action)).toEqual(['Delete offsets', 'Restore offsets'])
     const input = { ...group, topics: [], selected: null, moved: [] }
     const commandOf = async (strategy: ResetStrategy) =>
       (await service.plan({ ...input, strategy }, context())).command

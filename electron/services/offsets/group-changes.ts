@@ -17,6 +17,8 @@ import type { SavedOffset, Snapshots } from './snapshots.ts'
 export interface PermittedChange {
   readonly connectionId: ConnectionId
   readonly groupId: string
+  /** The action in the activity log; `Reset offsets` by default. */
+  readonly action?: string
   readonly reason: string
   readonly changes: readonly OffsetChange[]
   readonly rejected: readonly RejectedChange[]
@@ -94,7 +96,7 @@ export class GroupChanges {
   }
 
   #record(
-    { connectionId, groupId, reason, changes, command }: PermittedChange,
+    { connectionId, groupId, action = 'Reset offsets', reason, changes, command }: PermittedChange,
     {
       before,
       partitions,
@@ -106,7 +108,7 @@ export class GroupChanges {
     const failed = partitions.filter(({ error }) => error !== null)
     this.#access.record({
       connectionId,
-      action: 'Reset offsets',
+      action,
       objectName: groupId,
       before: offsetsText(before),
       after: `${reason}: ${offsetsText(changes)}`,

@@ -183,7 +183,13 @@ export function createOffsetsService(access: ClusterAccess, parts: OffsetsParts)
           assertEmpty(positions, groupId)
           assertNoNewCommits(positions, { saved, expected: input.expected ?? [] })
           const command = fileCommand(access, { connectionId, groupId, positions })
-          return { ...checkSnapshot(positions, saved), reason: 'Restore snapshot', positions, command }
+          return {
+            ...checkSnapshot(positions, saved),
+            action: 'Restore offsets',
+            reason: 'Restore snapshot',
+            positions,
+            command,
+          }
         })
       }),
     deleteTopic: (input, { signal }) =>
@@ -201,7 +207,14 @@ export function createOffsetsService(access: ClusterAccess, parts: OffsetsParts)
           const tool = groupTool(positions)
           const options = ['--group', groupId, '--delete-offsets', '--topic', topic]
           const command = kafkaCommand(access.address(connectionId), [tool, ...options])
-          return { reason: `Delete offsets of ${topic}`, changes, rejected: [], positions, command }
+          return {
+            action: 'Delete offsets',
+            reason: `Delete offsets of ${topic}`,
+            changes,
+            rejected: [],
+            positions,
+            command,
+          }
         })
       }),
     removeMember: (input, { signal }) =>

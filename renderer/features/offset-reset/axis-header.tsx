@@ -31,6 +31,9 @@ const RANGES: readonly { readonly value: AxisRange; readonly label: string }[] =
   { value: 'all', label: 'Whole log' },
 ]
 
+/** Space for the label "Latest", half of a date label, and a gap between them. */
+const END_LABEL_PX = 76
+
 export function AxisHeader(props: AxisHeaderProps) {
   const { axis, axisRef, flagMs, segments, range, onRangeChange } = props
   const { timeZone } = useSettings().settings
@@ -46,7 +49,7 @@ export function AxisHeader(props: AxisHeaderProps) {
         )}
         <div className="reset-ticks" aria-hidden="true">
           {ticksMs
-            .filter((tickMs) => positionOf(tickMs, axis) < axis.widthPx - 48)
+            .filter((tickMs) => positionOf(tickMs, axis) < axis.widthPx - END_LABEL_PX)
             .map((tickMs) => (
               <span key={tickMs} style={{ left: positionOf(tickMs, axis) }}>
                 {format(tickMs)}
