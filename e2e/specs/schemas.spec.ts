@@ -93,6 +93,10 @@ test('corrects a draft, keeps it after a reload, and registers it', async ({ lou
   await draft.focus()
   await page.keyboard.press('ControlOrMeta+a')
   await page.keyboard.press('Delete') // with selected text, the editor would add brackets around it
+  await page.keyboard.insertText('x')
+  await expect(page.getByRole('heading', { name: 'Not a valid schema' })).toBeVisible()
+  await expect(page.getByRole('button', { name: 'Register version 2' })).toBeDisabled()
+  await page.keyboard.press('Backspace')
   await page.keyboard.insertText(`${record('Ticket', [{ name: 'price', type: 'int' }])}\n`)
   const result = page.getByRole('region', { name: 'Effect of the draft' })
   await expect(result.getByRole('heading', { name: 'Version 2 breaks Backward' })).toBeVisible()

@@ -48,6 +48,7 @@ export class LineZones {
 function removedZone({ afterLine, lines }: RemovedLines): monaco.editor.IViewZone {
   return {
     afterLineNumber: afterLine,
+    suppressMouseDown: true, // Monaco handles the click: it takes the focus and moves the cursor
     heightInLines: lines.length,
     domNode: element('code-removed', lines.join('\n')),
     marginDomNode: element('code-removed-margin', lines.map(() => '-').join('\n')),
@@ -64,6 +65,7 @@ function noteZone({ line, message, hasFix }: LineNote, width: number): monaco.ed
   const lineCount = Math.ceil((message.length * CHARACTER_WIDTH) / Math.max(1, width - NOTE_FRAME_WIDTH))
   return {
     afterLineNumber: line,
+    suppressMouseDown: true,
     heightInPx: Math.max(1, lineCount) * LINE_HEIGHT + NOTE_PADDING,
     domNode,
     marginDomNode: element('code-note-margin', ''),

@@ -39,7 +39,7 @@ export function EvolveActions(props: { readonly subject: string; readonly evolut
       )}
       <Button
         variant="primary"
-        disabledReason={readOnlyReason ?? (evolution.isStored ? null : 'Change the schema first')}
+        disabledReason={readOnlyReason ?? draftProblemOf(evolution)}
         onClick={() => setDialog('register')}
       >
         Register version {evolution.nextVersion}
@@ -62,4 +62,10 @@ export function EvolveActions(props: { readonly subject: string; readonly evolut
       )}
     </>
   )
+}
+
+/** Returns why the draft cannot be registered, or null. The dialog explains compatibility problems. */
+function draftProblemOf({ isStored, check }: Evolution): string | null {
+  if (!isStored) return 'Change the schema first'
+  return check?.result.type === 'invalid' ? 'The draft is not a valid schema' : null
 }
