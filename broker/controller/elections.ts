@@ -25,17 +25,18 @@ export function electionPolicy(
   image: ClusterImage,
   staticConfigs: ReadonlyMap<string, string>,
 ): ElectionPolicy {
-  const settingsByTopic = new Map<string, ElectionSettings>()
+  const settingsByTopic = new Map<string | null, ElectionSettings>()
   const areEligibleReplicasKept = featureLevel(image, 'eligible.leader.replicas.version') > 0
   return (topic) => {
-    const cachedSettings = settingsByTopic.get(topic)
-    if (cachedSettings !== undefined) return cachedSettings
     const overrides = image.configs.get(CONFIG_RESOURCE.TOPIC, topic)
+    const key = overrides.size === 0 ? null : topic // topics without overrides share their settings
+    const cachedSettings = settingsByTopic.get(key)
+    if (cachedSettings !== undefined) return cachedSettings
     const settings = {
       ...topicSettingsFrom(overrides, brokerSources(image, staticConfigs)),
       areEligibleReplicasKept,
     }
-    settingsByTopic.set(topic, settings)
+    settingsByTopic.set(key, settings)
     return settings
   }
 }
