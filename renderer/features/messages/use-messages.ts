@@ -59,7 +59,7 @@ export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabPr
   }, [view, refreshCount, connectionId, topic, partitionCount, settings, key.partition, formats])
   const isWaiting = !request.isReady || key.isPending || isLinkOpen
   const scan = useScan(useMemo(() => (isWaiting || !request.isReady ? null : request), [isWaiting, request]))
-  const histogram = useHistogram(request.isReady ? request.input : null, refreshCount)
+  const histogram = useHistogram(request.isReady ? request.input : null, { refreshCount, scan })
   const { state: scanState } = scan
   const refresh = useCallback(() => setRefreshCount(refreshCount + 1), [refreshCount, setRefreshCount])
   useFirstRecords(scan, endOffsets, refresh)
@@ -187,10 +187,17 @@ const BUCKET_COUNT = 120
 /** A histogram is loaded again after this time. */
 const HISTOGRAM_AGE_MS = 30_000
 
-function useHistogram(input: ScanInput | null, refreshCount: number): Histogram | null {
+function useHistogram(
+  input: ScanInput | null,
+  { refreshCount, scan }: { readonly refreshCount: number; readonly scan: Scan },
+): Histogram | null {
   const client = useClient()
   const isLive = input?.from.type === 'live'
   const range = input === null ? null : rangeOf(input)
+  // The offset lookups keep the brokers busy, and would delay the first rows. A search needs the histogram immediately,
+  // to show its progress.
+  const isSearch = input !== null && (input.filters.length > 0 || input.predicate !== '')
+  const isStarting = scan.state === 'idle' || (scan.state === 'running' && scan.model.rows.length === 0)
   const { data } = useQuery({
     queryKey: [
       ...connectionKey(input?.connectionId ?? ('' as ScanInput['connectionId'])),
@@ -202,7 +209,7 @@ function useHistogram(input: ScanInput | null, refreshCount: number): Histogram 
       if (range === null) return null
       return client.messages.histogram({ ...range, bucketCount: BUCKET_COUNT }, { signal })
     },
-    enabled: range !== null && !isLive,
+    enabled: range !== null && !isLive && (isSearch || !isStarting),
     staleTime: HISTOGRAM_AGE_MS,
     retry: false,
     placeholderData: keepPreviousData,
