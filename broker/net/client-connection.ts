@@ -22,6 +22,12 @@ import { Writer } from '../wire/writer.ts'
 /** Maximum size of a response. With the default configs, all fetch responses are smaller. */
 export const MAX_RESPONSE_BYTES = 128 * MIB
 
+/**
+ * A response up to this size is read directly into a buffer of its final size. Growing the buffer would allocate twice
+ * as much memory, and collecting this garbage is the main cost of a large fetch.
+ */
+const FIRST_RESPONSE_BYTES = 32 * MIB
+
 /** Maximum number of pending requests on one connection. */
 export const MAX_PENDING_REQUESTS = 256
 
@@ -84,7 +90,7 @@ export class ClientConnection {
       host: options.host,
       port: options.port,
       timeoutMs: options.connectTimeoutMs,
-      reusesMemory: options.buffers !== undefined,
+      reusesMemory: true,
       ...(options.signal === undefined ? {} : { signal: options.signal }),
     })
     return new ClientConnection(runtime, connection, options)
@@ -102,7 +108,12 @@ export class ClientConnection {
     const nowMs = runtime.clock.nowMs()
     this.#outdatedAtMs =
       expiresAtMs === null ? null : nowMs + (expiresAtMs - nowMs) * RECONNECT_LIFETIME_FRACTION
-    this.#assembler = new FrameAssembler({ maxFrameBytes: MAX_RESPONSE_BYTES, pool: buffers })
+    this.#assembler = new FrameAssembler({
+      maxFrameBytes: MAX_RESPONSE_BYTES,
+      pool: buffers,
+      firstBodyBytes: FIRST_RESPONSE_BYTES,
+      copiesFrames: buffers === undefined,
+    })
     connection.handle({
       onData: (chunk) => this.#receive(chunk),
       onSpace: () => this.#assembler.space,

@@ -43,6 +43,16 @@ describe('FrameAssembler', () => {
     expect(assembler.bufferedBytes).toBe(0)
   })
 
+  it('copies frames on request, so that they stay valid when the chunk is overwritten', () => {
+    const chunk = Buffer.concat([...frameOf([Buffer.from('first')]), ...frameOf([])])
+    const received: Buffer[] = []
+    new FrameAssembler({ maxFrameBytes: LIMIT, copiesFrames: true }).push(chunk, (frame) =>
+      received.push(frame),
+    )
+    chunk.fill(0)
+    expect(received.map(String)).toEqual(['first', ''])
+  })
+
   it('returns the same frames when data is read directly into the buffer, and releases all memory', () => {
     fc.assert(
       fc.property(

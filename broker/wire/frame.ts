@@ -7,7 +7,7 @@ import { KafkaError } from './kafka-error.ts'
  * Frames on a connection: a length of four bytes, followed by the content.
  *
  * If one received chunk contains the whole frame, the frame is a slice of the chunk. Other frames are collected
- * in a buffer. The buffer has at most `FIRST_BODY_BYTES` at first, and its size doubles when more data arrives.
+ * in a buffer. The buffer has at most `firstBodyBytes` at first, and its size doubles when more data arrives.
  * A client therefore cannot reserve memory by declaring a large length. The buffers can come from a pool,
  * because allocating memory for each large frame causes expensive garbage collections.
  */
@@ -15,7 +15,7 @@ import { KafkaError } from './kafka-error.ts'
 /** Size of the length prefix. */
 export const FRAME_PREFIX_BYTES = 4
 
-const FIRST_BODY_BYTES = MIB
+const DEFAULT_FIRST_BODY_BYTES = MIB
 
 /** Limits of a connection. */
 export interface FrameLimits {
@@ -23,6 +23,10 @@ export interface FrameLimits {
   readonly maxFrameBytes: number
   /** Memory pool for collected frames. Default: a new buffer for each frame. */
   readonly pool?: BufferPool | undefined
+  /** Maximum size of the buffer that is allocated when a frame begins. Default: 1 MiB. */
+  readonly firstBodyBytes?: number
+  /** If true, a frame is never a slice of a chunk, so it stays valid when the chunk is overwritten. Default: false. */
+  readonly copiesFrames?: boolean
 }
 
 /**
@@ -36,6 +40,8 @@ export class FrameAssembler {
   /** Maximum size of the next frames. */
   maxFrameBytes: number
   readonly #pool: BufferPool | null
+  readonly #firstBodyBytes: number
+  readonly #copiesFrames: boolean
   readonly #prefix = Buffer.alloc(FRAME_PREFIX_BYTES)
   #prefixBytes = 0
   /** The incomplete frame and its received bytes. Null between frames. */
@@ -49,6 +55,8 @@ export class FrameAssembler {
     assert(limits.maxFrameBytes > 0, 'the maximum frame size is positive')
     this.maxFrameBytes = limits.maxFrameBytes
     this.#pool = limits.pool ?? null
+    this.#firstBodyBytes = limits.firstBodyBytes ?? DEFAULT_FIRST_BODY_BYTES
+    this.#copiesFrames = limits.copiesFrames ?? false
   }
 
   /** Number of received bytes of the incomplete frame. */
@@ -86,7 +94,7 @@ export class FrameAssembler {
         this.#emitIfComplete(onFrame)
         continue
       }
-      if (this.#prefixBytes === 0 && chunk.length - position >= FRAME_PREFIX_BYTES) {
+      if (!this.#copiesFrames && this.#prefixBytes === 0 && chunk.length - position >= FRAME_PREFIX_BYTES) {
         const frameBytes = this.#checkLength(chunk.readInt32BE(position))
         position += FRAME_PREFIX_BYTES
         if (chunk.length - position >= frameBytes) {
@@ -99,7 +107,7 @@ export class FrameAssembler {
     }
   }
 
-  /** Collects a length prefix that is split across chunks. */
+  /** Collects a length prefix, which can be split across chunks, and begins its frame. */
   #readPrefix(chunk: Buffer, start: number, onFrame: OnFrame): number {
     const copiedBytes = chunk.copy(this.#prefix, this.#prefixBytes, start)
     this.#prefixBytes += copiedBytes
@@ -115,7 +123,7 @@ export class FrameAssembler {
     this.#frameBytes = frameBytes
     this.#bodyBytes = 0
     this.#lease = this.#pool?.lease() ?? null
-    this.#body = this.#allocate(Math.min(frameBytes, FIRST_BODY_BYTES))
+    this.#body = this.#allocate(Math.min(frameBytes, this.#firstBodyBytes))
   }
 
   #allocate(sizeBytes: number): Buffer {
