@@ -92,12 +92,12 @@ function process(
   context: RequestContext<BrokerServices>,
   checks: Checks,
 ): ProduceResponseInput | null | Promise<ProduceResponseInput> {
+  const partitions: AppendedPartition[] = []
   const topics = request.topicData.map((topic) => {
     const name = topicNameOf(topic, context)
-    return {
-      topic,
-      appended: topic.partitionData.map((data) => append(request, context, { name, data, checks })),
-    }
+    const appended = topic.partitionData.map((data) => append(request, context, { name, data, checks }))
+    for (const partition of appended) partitions.push(partition)
+    return { topic, appended }
   })
   const respond = () => ({
     responses: topics.map(({ topic, appended }) => ({
@@ -109,20 +109,11 @@ function process(
           : responseAfterReplication(partitionResponse, pending, context.services),
       ),
     })),
-    nodeEndpoints: leaderEndpoints(
-      topics.flatMap(({ appended }) => appended),
-      context,
-    ),
+    nodeEndpoints: leaderEndpoints(partitions, context),
   })
-  if (request.acks === 0)
-    return closeOnError(
-      topics.flatMap(({ appended }) => appended),
-      context,
-    )
-  const pending = topics.flatMap(({ appended }) =>
-    appended.flatMap((one) => (one.pending === null ? [] : [one.pending])),
-  )
-  if (pending.length === 0) return respond()
+  if (request.acks === 0) return closeOnError(partitions, context)
+  if (partitions.every((one) => one.pending === null)) return respond()
+  const pending = partitions.flatMap((one) => one.pending ?? [])
   return new Promise((resolve) => {
     context.services.replicas.wait(
       {
@@ -234,6 +225,7 @@ function leaderEndpoints(
   appended: readonly AppendedPartition[],
   { services, session }: RequestContext<BrokerServices>,
 ) {
+  if (appended.every(({ partitionResponse }) => partitionResponse.currentLeader === undefined)) return []
   const leaderIds = new Set(
     appended.flatMap(({ partitionResponse }) =>
       partitionResponse.currentLeader?.leaderId === undefined

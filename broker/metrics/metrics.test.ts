@@ -86,12 +86,24 @@ describe('the selection of timed requests', () => {
   }
 
   it('times all requests at a low rate, even after a high rate', () => {
-    expect(load([50, 50, 1_000, 10, 10]).timedCounts).toEqual([50, 50, 1_000, expect.any(Number), 10])
+    expect(load([25, 25, 1_000, 10, 10]).timedCounts).toEqual([
+      25,
+      25,
+      expect.any(Number),
+      expect.any(Number),
+      10,
+    ])
+  })
+
+  it('samples a sudden burst of requests', () => {
+    const { timedCounts, histogram } = load([10_000])
+    expect(timedCounts[0]).toBeLessThan(400)
+    expect(Number(histogram.attributes()['Count']) / 10_000).toBeCloseTo(1, 1)
   })
 
   it('samples requests at a high rate, without bias when the load is periodic', () => {
     const { timedCounts, histogram } = load(Array.from({ length: 20 }, () => 500))
-    expect(Math.max(...timedCounts.slice(1))).toBeLessThan(55)
+    expect(Math.max(...timedCounts.slice(1))).toBeLessThan(30)
     expect(histogram.mean / 20.8).toBeCloseTo(1, 1)
     expect(Number(histogram.attributes()['Count']) / 10_000).toBeCloseTo(1, 1)
   })

@@ -9,7 +9,10 @@ import type { MBeanRegistry } from './mbean-registry.ts'
 import { Meter } from './meter.ts'
 
 /** Approximate maximum number of timed requests per second for each API. */
-const TIMED_PER_SECOND = 50
+const TIMED_PER_SECOND = 25
+
+/** A sudden burst halves the sampling ratio each time that this many requests were timed, until the next tick. */
+const BURST_TIMED_REQUESTS = 2 * TIMED_PER_SECOND
 
 /** Stepping through this range by the golden ratio samples requests evenly, even if the load is periodic. */
 const SELECTION_RANGE = 1 << 24
@@ -49,6 +52,7 @@ export class ApiMetrics {
   completedCount = 0
   #selection = 0
   #selectionLimit = SELECTION_RANGE
+  #timedSinceTick = 0
   #lastVersion = 0
   #countInMeters = 0
   #newSuccessCount = 0
@@ -75,7 +79,11 @@ export class ApiMetrics {
   /** Returns how many requests the next sample represents, or 0 if the next request is not sampled. */
   nextWeight(): number {
     this.#selection = (this.#selection + SELECTION_STEP) & (SELECTION_RANGE - 1)
-    return this.#selection < this.#selectionLimit ? SELECTION_RANGE / this.#selectionLimit : 0
+    if (this.#selection >= this.#selectionLimit) return 0
+    const weight = SELECTION_RANGE / this.#selectionLimit
+    this.#timedSinceTick += 1
+    if (this.#timedSinceTick % BURST_TIMED_REQUESTS === 0) this.#selectionLimit >>= 1
+    return weight
   }
 
   countRequest(version: number): void {
@@ -116,6 +124,7 @@ export class ApiMetrics {
     const samplingRatio = Math.min(1, TIMED_PER_SECOND / (this.completedCount - this.#countAtTick))
     this.#selectionLimit = (SELECTION_RANGE * samplingRatio) | 0
     this.#countAtTick = this.completedCount
+    this.#timedSinceTick = 0
     this.updateMeters()
     for (const meter of this.versions.values()) meter.mark(0, nowMs)
     for (const meter of this.errors.values()) meter.mark(0, nowMs)
