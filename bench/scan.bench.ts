@@ -1,13 +1,16 @@
 /**
  * Measures how fast the message browser searches a topic. For comparison, the same client fetches the same batches
- * without decoding them.
+ * without decoding them. Both run in a worker thread with the heap settings of the message reader, as in the app.
  */
 import { spawnSync } from 'node:child_process'
+import { once } from 'node:events'
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
+import { parentPort, workerData } from 'node:worker_threads'
 import { KafkaClient, startCluster, systemRuntime } from '#broker'
 import { SeededRandom } from '#broker/base/random'
+import { launchThread, withReaderHeap } from '#broker/cluster/launch'
 import { splitBatches } from '#broker/wire/record-batch'
 import { BatchRecords } from '#broker/wire/record-batch-records'
 import { type ScanEvent, type ScanInput, searchFilter } from '#contract/messages'
@@ -18,21 +21,26 @@ import { type Metric, median } from './metric.ts'
 
 const MIB = 1_048_576
 const RECORD_BYTES = 1_024
-const RECORD_COUNT = 100_000
+const RECORD_COUNT = 300_000
 const PARTITION_COUNT = 4
 const ROUNDS = 7
 const COMPRESSIONS = ['none', 'lz4'] as const
+
+interface Comparison {
+  readonly bootstrap: string
+  readonly topic: string
+  /** Describes the records in the names of the metrics. */
+  readonly records: string
+}
+
+parentPort?.postMessage(await compareSearches(workerData))
 
 /** Returns null if kcat is not installed. */
 export async function run(): Promise<readonly Metric[] | null> {
   if (spawnSync('kcat', ['-V']).status !== 0) return null
   const scratch = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-bench-'))
   const cluster = await startCluster({ brokers: 1 })
-  const client = new KafkaClient({
-    bootstrapServers: cluster.bootstrap.split(','),
-    clientId: 'bench',
-    runtime: systemRuntime,
-  })
+  const client = connect(cluster.bootstrap)
   const file = writeOrders(scratch)
   const metrics: Metric[] = []
   for (const compression of COMPRESSIONS) {
@@ -40,9 +48,16 @@ export async function run(): Promise<readonly Metric[] | null> {
     await client.admin.createTopics([{ name: topic, partitionCount: PARTITION_COUNT, replicationFactor: 1 }])
     const produce = ['-P', ...PRODUCE_SETTINGS, '-z', compression, '-b', cluster.bootstrap, '-t', topic]
     await runProcess('kcat', produce, file)
-    metrics.push(
-      ...(await compareSearches(client, topic, compression === 'none' ? 'uncompressed' : compression)),
+    const records = compression === 'none' ? 'uncompressed' : compression
+    const worker = withReaderHeap(() =>
+      launchThread(new URL(import.meta.url), {
+        name: 'scan benchmark',
+        workerData: { bootstrap: cluster.bootstrap, topic, records } satisfies Comparison,
+      }),
     )
+    const [results]: Metric[][] = await once(worker, 'message')
+    metrics.push(...(results ?? []))
+    await worker.terminate()
   }
   await client.close()
   await cluster.stop()
@@ -50,11 +65,20 @@ export async function run(): Promise<readonly Metric[] | null> {
   return metrics
 }
 
+function connect(bootstrap: string): KafkaClient {
+  return new KafkaClient({
+    bootstrapServers: bootstrap.split(','),
+    clientId: 'bench',
+    runtime: systemRuntime,
+  })
+}
+
 /**
  * Runs the tasks alternately and compares their median times. Wall-clock time is reliable only on an idle machine. The
  * CPU time of this thread depends less on the load, and does not include the broker.
  */
-async function compareSearches(client: KafkaClient, topic: string, records: string): Promise<Metric[]> {
+async function compareSearches({ bootstrap, topic, records }: Comparison): Promise<Metric[]> {
+  const client = connect(bootstrap)
   const tasks = {
     fetch: () => fetchAll(client, topic, () => {}),
     decompression: () =>
