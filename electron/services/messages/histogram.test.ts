@@ -1,4 +1,4 @@
-import { describe, expect, it } from 'vitest'
+import { describe, expect, it, vi } from 'vitest'
 import { ManualClock } from '#broker/base/clock'
 import type { RangeInput } from '#contract/messages'
 import { estimateHistogram } from './histogram.ts'
@@ -63,6 +63,15 @@ describe('the histogram of a topic', () => {
     const found = await estimate([timestampsEvery(10, 100), timestampsEvery(20, 50)])
     expect(found).toMatchObject({ fromMs: 1_000, toMs: 1_991, recordCount: 150 })
     expect(found.counts).toEqual([15, 15, 15, 15, 15, 15, 15, 15, 15, 15])
+  })
+
+  it('sends no lookups for the bars of a gap between records', async () => {
+    const source = topicWith([[1_000, 100_999], [1_000]])
+    const listOffsets = vi.spyOn(source.admin, 'listOffsets')
+    const options = { signal: new AbortController().signal, clock: new ManualClock() }
+    const { counts } = await estimateHistogram(source, { ...INPUT, bucketCount: 100 }, options)
+    expect(counts).toEqual([2, ...Array.from({ length: 98 }, () => 0), 1])
+    expect(listOffsets.mock.calls.length).toBeLessThan(15)
   })
 
   it('includes only records in the requested time range', async () => {

@@ -26,6 +26,8 @@ const MIN_FILLED_FRACTION = 0.25
 /** Maximum number of times that the boundaries are calculated. */
 const MAX_ROUNDS = 4
 
+type OffsetRow = Awaited<ReturnType<typeof offsetsAt>>[number]
+
 interface Lookup {
   readonly source: PlanSource
   readonly input: RangeInput
@@ -118,19 +120,44 @@ function bucketBoundaries({ fromMs, toMs }: TimeSpan, bucketCount: number): read
 /** Returns the number of records between the boundaries for all partitions of the lookup. */
 async function countPerBucket(lookup: Lookup, boundaries: readonly number[]): Promise<readonly number[]> {
   const { ranges } = lookup
-  const offsets: (readonly number[])[] = []
-  for (let at = 0; at < boundaries.length; at += MAX_PARALLEL_LOOKUPS) {
-    const chunk = boundaries.slice(at, at + MAX_PARALLEL_LOOKUPS)
-    const responses = await Promise.all(chunk.map((boundary) => offsetsAt(lookup, boundary)))
-    for (const rows of responses) {
-      offsets.push(ranges.map(({ from, to }, index) => clamp(rows[index]?.offset ?? -1, from, to)))
-    }
-  }
+  const offsetsByTime = await findOffsets(lookup, [...new Set(boundaries)])
+  const offsets = boundaries.map((boundary) =>
+    ranges.map(({ from, to }, index) => clamp(offsetsByTime.get(boundary)?.[index] ?? -1, from, to)),
+  )
   const starts = [ranges.map(({ from }) => from), ...offsets]
   const ends = [...offsets, ranges.map(({ to }) => to)]
   return starts.map((start, bucket) =>
     start.reduce((sum, offset, index) => sum + Math.max(0, (ends[bucket]?.[index] ?? offset) - offset), 0),
   )
+}
+
+/**
+ * Returns the first offset at or after each time, for each partition. `timesMs` must be ascending. A lookup makes the
+ * broker read a batch. So if an earlier lookup has found a record at or after a time, that record is used again.
+ */
+async function findOffsets(
+  lookup: Lookup,
+  timesMs: readonly number[],
+): Promise<ReadonlyMap<number, readonly number[]>> {
+  const offsetsByTime = new Map<number, readonly number[]>()
+  let lastRows: readonly (OffsetRow | undefined)[] = []
+  const rowsAt = async (timeMs: number) => {
+    const reusedRows = lookup.ranges.map((_, index) => {
+      const row = lastRows[index]
+      return row?.error === null && (row.offset < 0 || row.timestampMs >= timeMs) ? row : undefined
+    })
+    const ranges = lookup.ranges.filter((_, index) => reusedRows[index] === undefined)
+    const newRows = ranges.length === 0 ? [] : [...(await offsetsAt({ ...lookup, ranges }, timeMs))]
+    const rows = reusedRows.map((row) => row ?? newRows.shift())
+    offsetsByTime.set(
+      timeMs,
+      rows.map((row) => row?.offset ?? -1),
+    )
+    return rows
+  }
+  for (let at = 0; at < timesMs.length; at += MAX_PARALLEL_LOOKUPS)
+    lastRows = (await Promise.all(timesMs.slice(at, at + MAX_PARALLEL_LOOKUPS).map(rowsAt))).at(-1) ?? []
+  return offsetsByTime
 }
 
 /** Limits an offset to the range. The offset -1 means that all records are older, so it maps to `to`. */
