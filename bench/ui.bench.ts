@@ -13,7 +13,7 @@ import { bootstrapOf } from '../e2e/screens/local-cluster.ts'
 import { registerSchema, registryUrlOf, writeSubjects } from '../e2e/screens/schema-registry.ts'
 import { goToAddress, waitForLocalCluster } from '../e2e/screens/shell.ts'
 import { CHROMIUM_FLAGS, findChromium, findKcat } from '../scripts/test-tools.ts'
-import type { Metric } from './metric.ts'
+import { type Metric, median } from './metric.ts'
 import { fillCluster, LARGE_VALUE_TOPIC, LONG_TOPIC, LONG_TOPIC_RECORDS } from './scale-fixture.ts'
 
 const root = path.resolve(import.meta.dirname, '..')
@@ -23,6 +23,8 @@ const LIVE_RECORDS_PER_SECOND = 50_000
 const LIVE_SECONDS = 10
 const SUBJECTS = 5_000
 const TICK_MS = 10
+/** Time for the requests of the previous measurement to finish. */
+const SETTLE_MS = 1_000
 
 /** Returns null if Chromium or kcat is not installed. */
 export async function run(): Promise<readonly Metric[] | null> {
@@ -63,6 +65,7 @@ async function measurePages(browser: Browser, url: string): Promise<readonly Met
   return [
     subjects,
     ...(await measureLists(page)),
+    ...(await measurePalette(page)),
     ...(await measureRecords(page)),
     ...(await measureLargeValue(page)),
     ...(await measureLive(page, bootstrap)),
@@ -112,20 +115,29 @@ async function measureLists(page: Page): Promise<readonly Metric[]> {
       },
     )
   }
-  await page.keyboard.press('Control+k')
-  await page.getByRole('combobox', { name: 'Go to anything' }).waitFor()
-  const searchMs = await measureTyping(page, 'topic-9876', 'listbox')
-  await page.keyboard.press('Escape')
-  metrics.push({
-    metric: '"Go to anything" with 10,000 topics and groups: search',
-    unit: 'ms',
-    value: searchMs,
-    budget: 50,
-  })
   return metrics
 }
 
+/** The first search competes with the reload of all lists, which starts when the palette opens. */
+async function measurePalette(page: Page): Promise<readonly Metric[]> {
+  await page.keyboard.press('Control+k')
+  const input = page.getByRole('combobox', { name: 'Go to anything' })
+  await input.waitFor()
+  const timesMs: number[] = []
+  for (const text of ['topic-9876', 'group-4321', 'topic-5432', 'group-8765', 'topic-1098']) {
+    timesMs.push(await measureTyping(page, text, 'listbox'))
+    await input.clear()
+  }
+  await page.keyboard.press('Escape')
+  const name = '"Go to anything" with 25,000 names'
+  return [
+    { metric: `${name}: search (median of 5)`, unit: 'ms', value: median(timesMs), budget: 50 },
+    { metric: `${name}: first search, while the lists reload`, unit: 'ms', value: timesMs[0] ?? Number.NaN },
+  ]
+}
+
 async function measureRecords(page: Page): Promise<readonly Metric[]> {
+  await page.waitForTimeout(SETTLE_MS)
   const openMs = await measureOpening(page, `topics/${LONG_TOPIC}`, `Records of ${LONG_TOPIC}`)
   const scroll = await scrollGrid(page)
   await page.keyboard.press('/')
