@@ -3,7 +3,7 @@ import { collectInSlices, runInSlices, SLICE_MS } from './background-work.ts'
 import { ManualClock } from './clock.ts'
 
 /** Returns a task with `count` steps. Each step takes one millisecond. */
-function stepsOf(clock: ManualClock, count: number, steps: string[], name = 'a') {
+function createTask(clock: ManualClock, count: number, steps: string[], name = 'a') {
   let remaining = count
   return () => {
     remaining -= 1
@@ -17,24 +17,24 @@ describe('background work', () => {
   it('runs short tasks immediately', () => {
     const clock = new ManualClock()
     const steps: string[] = []
-    runInSlices(clock, stepsOf(clock, SLICE_MS - 1, steps))
+    runInSlices(clock, createTask(clock, SLICE_MS - 1, steps))
     expect(steps).toHaveLength(SLICE_MS - 1)
     expect(clock.pendingCount).toBe(0)
   })
 
-  it('returns to the event loop after many short tasks', () => {
+  it('yields to the event loop after many short tasks', () => {
     const clock = new ManualClock()
     const steps: string[] = []
-    for (let task = 0; task < 10; task += 1) runInSlices(clock, stepsOf(clock, 1, steps))
+    for (let task = 0; task < 10; task += 1) runInSlices(clock, createTask(clock, 1, steps))
     expect(steps).toHaveLength(SLICE_MS)
     clock.advance(100)
     expect([steps.length, clock.pendingCount]).toEqual([10, 0])
   })
 
-  it('returns to the event loop after each slice', () => {
+  it('yields to the event loop after each slice', () => {
     const clock = new ManualClock()
     const steps: string[] = []
-    runInSlices(clock, stepsOf(clock, 10, steps))
+    runInSlices(clock, createTask(clock, 10, steps))
     expect(steps).toHaveLength(SLICE_MS)
     clock.advance(1)
     expect(steps.length).toBe(2 * SLICE_MS)
@@ -45,8 +45,8 @@ describe('background work', () => {
   it('runs one step of each task in turn within a slice', () => {
     const clock = new ManualClock()
     const steps: string[] = []
-    runInSlices(clock, stepsOf(clock, 6, steps, 'a'))
-    runInSlices(clock, stepsOf(clock, 2, steps, 'b'))
+    runInSlices(clock, createTask(clock, 6, steps, 'a'))
+    runInSlices(clock, createTask(clock, 2, steps, 'b'))
     expect(steps.join('')).toBe('aaaa')
     clock.advance(1)
     expect(steps.join('')).toBe('aaaaabab')
@@ -71,7 +71,7 @@ describe('background work', () => {
   it('runs no further steps after a task is cancelled', () => {
     const clock = new ManualClock()
     const steps: string[] = []
-    const cancel = runInSlices(clock, stepsOf(clock, 10, steps))
+    const cancel = runInSlices(clock, createTask(clock, 10, steps))
     cancel()
     clock.advance(100)
     expect(steps).toHaveLength(SLICE_MS)
@@ -80,7 +80,7 @@ describe('background work', () => {
   it('runs the other tasks when one task fails', () => {
     const clock = new ManualClock()
     const steps: string[] = []
-    runInSlices(clock, stepsOf(clock, 6, steps))
+    runInSlices(clock, createTask(clock, 6, steps))
     runInSlices(clock, () => {
       throw new TypeError('a bug')
     })

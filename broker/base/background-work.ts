@@ -10,15 +10,15 @@ export const SLICE_MS = 4
 /** Runs one step. Returns false when the task is complete. */
 export type WorkStep = () => boolean
 
-const byClock = new WeakMap<Clock, BackgroundWork>()
+const workByClock = new WeakMap<Clock, BackgroundWork>()
 
 /**
  * Calls `step` repeatedly until it returns false or the task is cancelled. Starts immediately if no other task
  * is active, so a short task is complete when this function returns.
  */
 export function runInSlices(clock: Clock, step: WorkStep): CancelTimer {
-  const work = byClock.get(clock) ?? new BackgroundWork(clock)
-  byClock.set(clock, work)
+  const work = workByClock.get(clock) ?? new BackgroundWork(clock)
+  workByClock.set(clock, work)
   return work.add(step)
 }
 
@@ -76,7 +76,7 @@ class BackgroundWork {
     } finally {
       this.#usedMs += this.#clock.monotonicMs() - startedMs
       // Many short tasks can start in one turn of the event loop, for example when their timers are late. New
-      // tasks therefore wait if the earlier tasks have used the time of the slice.
+      // tasks therefore wait if the earlier tasks have used up the slice's time budget.
       this.#isRunning = this.#steps.size > 0 || this.#usedMs >= SLICE_MS
       // The event loop serves requests between two slices.
       if (this.#isRunning) this.#clock.after(0, () => this.#startTurn())

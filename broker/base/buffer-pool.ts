@@ -1,6 +1,6 @@
 /**
  * Reusable memory for large requests and responses. For example, a fetch reads records into buffers of the
- * pool, and returns the buffers when the socket has sent them. New memory for each read would take more time
+ * pool, and returns the buffers when the socket has sent them. Allocating memory for each read would take more time
  * than the read itself, because of page faults and garbage collection.
  *
  * A buffer is either free or belongs to one open lease. Do not use it after its lease is released. Buffers are
@@ -10,7 +10,7 @@
 import { assert } from './assert.ts'
 import { KIB, MIB } from './units.ts'
 
-/** Maximum size of all free buffers. The garbage collector frees additional buffers. */
+/** Maximum size of all free buffers. Buffers beyond this limit are left to the garbage collector. */
 const DEFAULT_POOL_BYTES = 32 * MIB
 
 /** Smaller buffers are not pooled, because pooling them saves no time. */
@@ -20,7 +20,7 @@ export const MIN_POOLED_BYTES = 16 * KIB
 export const MAX_POOLED_BYTES = 16 * MIB
 
 /**
- * Returns a buffer of exactly `sizeBytes` bytes with undefined content. The caller overwrites the bytes that
+ * Returns a buffer of exactly `sizeBytes` bytes with uninitialized content. The caller overwrites the bytes that
  * it uses.
  */
 export type Allocate = (sizeBytes: number) => Buffer
@@ -112,7 +112,7 @@ export class BufferPool {
     assert(this.#freeBytes <= this.#limitBytes, 'the free buffers are within the limit')
   }
 
-  /** Drops free buffers above the limit. Starts with the least recently used size. */
+  /** Drops free buffers until their total size is within the limit. Starts with the least recently used size. */
   #shrink(): void {
     for (const [sizeBytes, freeBuffers] of this.#free) {
       while (this.#freeBytes > this.#limitBytes && freeBuffers.pop() !== undefined)

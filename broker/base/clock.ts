@@ -10,7 +10,7 @@ export type CancelTimer = () => void
 export interface Clock {
   /** Wall-clock time in milliseconds since 1970, for record timestamps and retention. */
   nowMs(): number
-  /** Milliseconds from an arbitrary start that never decrease, for timeouts and durations. */
+  /** Monotonic time in milliseconds from an arbitrary origin, for timeouts and durations. */
   monotonicMs(): number
   /** Runs `task` once after `delayMs`. */
   after(delayMs: number, task: () => void): CancelTimer
@@ -79,7 +79,7 @@ export class ManualClock implements Clock {
     return this.#timers.size
   }
 
-  /** Due time of the next timer, or null without timers. */
+  /** Due time of the next timer, or null if no timer is pending. */
   get nextDueMs(): number | null {
     return this.#next()?.dueMs ?? null
   }

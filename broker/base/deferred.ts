@@ -1,4 +1,4 @@
-/** A promise that other code resolves. */
+/** A promise together with the functions that resolve or reject it. */
 export interface Deferred<T> {
   readonly promise: Promise<T>
   readonly resolve: (value: T) => void

@@ -5,8 +5,7 @@
  */
 
 /**
- * Reasons why a disk operation fails. `DISK_FULL` and `IO` are faults of the disk; callers expect the other
- * errors.
+ * Reasons why a disk operation fails. `DISK_FULL` and `IO` are disk faults. The other codes occur in normal operation.
  */
 export type DiskErrorCode = 'NOT_FOUND' | 'EXISTS' | 'DENIED' | 'DISK_FULL' | 'IO'
 

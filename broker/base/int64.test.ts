@@ -18,8 +18,7 @@ const MAX = 2n ** 63n - 1n
 const MIN = -(2n ** 63n)
 
 /**
- * Returns a random 64-bit integer. Values at the limits of safe integers and of int64 occur more often than
- * other values.
+ * Generates random 64-bit integers, biased towards the boundaries of the safe integer range and the int64 range.
  */
 const any64Bits = fc.oneof(
   fc.bigInt({ min: MIN, max: MAX }),

@@ -83,7 +83,7 @@ export function writeInt64(bytes: Buffer, position: number, value: Int64): void 
   bytes.writeUInt32BE(value - high * TWO_TO_32, position + 4)
 }
 
-/** Reads an integer as a number. Safe integers are exact. Other integers are rounded, but never to a safe integer. */
+/** Reads an integer as a number. The result is exact if it is a safe integer; otherwise it may be rounded. */
 function readRounded(bytes: Buffer, position: number): number {
   return bytes.readInt32BE(position) * TWO_TO_32 + bytes.readUInt32BE(position + 4)
 }

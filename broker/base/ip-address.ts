@@ -8,7 +8,9 @@ export function isIpAddress(text: string): boolean {
   return IPV4.test(text) || (IPV6.test(text) && URL.canParse(`http://[${text}]`))
 }
 
-/** Converts an IPv4-mapped IPv6 address (`::ffff:10.0.0.1`) to the IPv4 address that configs, quotas and ACLs contain. */
+/**
+ * Converts an IPv4-mapped IPv6 address (`::ffff:10.0.0.1`) to plain IPv4, the form used in configs, quotas and ACLs.
+ */
 export function toPlainIpv4(address: string): string {
   return address.replace(/^::ffff:(?=\d+\.)/i, '')
 }

@@ -1,6 +1,6 @@
 /**
  * The API versions and feature levels that each release of Apache Kafka since 2.8 advertises to clients. With
- * `--kafka-version`, a cluster advertises the versions of an older release, if it supports them. Sources: the
+ * `--kafka-version`, a cluster advertises only the versions that both Loupe and that release support. Sources: the
  * protocol pages of the releases, and the source code of the releases (MetadataVersion and the feature
  * enums). The versions up to 3.2 are from brokers with ZooKeeper; the versions since 3.3 are from brokers
  * with KRaft.
@@ -40,8 +40,8 @@ export interface ApiHistory {
   /** The highest version of the API, for each release that changed it. */
   readonly maxSince: Partial<Readonly<Record<KafkaRelease, number>>>
   /**
-   * The lowest version of the API, for each release that changed it. Not set if no release has a higher lowest
-   * version than this cluster.
+   * The lowest version of the API, for each release that changed it. Omitted if Loupe's own minimum version is high
+   * enough for every release.
    */
   readonly minSince?: Partial<Readonly<Record<KafkaRelease, number>>>
 }
@@ -160,8 +160,8 @@ export function advertisedVersions(release: KafkaRelease, key: number, supported
 }
 
 /**
- * The levels of a feature by release: the highest supported level, and the initial level of a new cluster if it
- * is different.
+ * The levels of a feature by release. `maxSince` is the highest supported level. `initialSince` is the level that a new
+ * cluster starts with; it defaults to `maxSince`.
  */
 interface FeatureHistory {
   readonly maxSince: Partial<Readonly<Record<KafkaRelease, number>>>

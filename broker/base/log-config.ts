@@ -29,8 +29,8 @@ export interface LogConfig {
   readonly compressionLz4Level: number
   readonly compressionZstdLevel: number
   readonly fileDeleteDelayMs: number
-  /** Maximum number of records that are not synced. */
+  /** Number of records after which the log is flushed to disk (`flush.messages`). */
   readonly flushMessages: number
-  /** Maximum time in milliseconds that records are not synced. */
+  /** Maximum time before records are flushed to disk (`flush.ms`). */
   readonly flushMs: number
 }

@@ -28,13 +28,13 @@ export class NetworkError extends Error {
 /** The callbacks of a connection. Set them once, in the same turn of the event loop in which the connection opens. */
 export interface ConnectionHandler {
   /**
-   * Called with received bytes. The memory of accepted connections is reused after `onData` returns, so copy
-   * the bytes that you keep. See `Network.connect` for other connections.
+   * Called with received bytes. Incoming connections reuse their read buffer after `onData` returns, so copy the bytes
+   * that you keep. For outgoing connections, see `reusesMemory` in `Network.connect`.
    */
   onData(chunk: Buffer): void
   /**
-   * Only for connections that reuse memory: returns the buffer for the next received bytes, or null to use a
-   * buffer of the connection. `onData` then receives a part of this buffer.
+   * Returns the buffer that the next socket read fills, or null to use the connection's own buffer. `onData` then
+   * receives a slice of that buffer. Called only for connections that reuse their read buffer.
    */
   onSpace?(): Buffer | null
   /** Called when the operating system has accepted all queued bytes. */
@@ -45,7 +45,7 @@ export interface ConnectionHandler {
 
 /** The certificate with which a server has authenticated. */
 export interface ServerCertificate {
-  /** The name of the authority that has signed the certificate. */
+  /** The name of the certificate authority (CA) that signed the certificate. */
   readonly issuer: string
   /** In milliseconds since 1970. */
   readonly validUntilMs: number
@@ -56,7 +56,7 @@ export interface NetworkConnection {
   readonly remoteHost: string
   readonly remotePort: number
   readonly localPort: number
-  /** The distinguished name in the accepted TLS certificate of the client, for example `CN=alice`. Otherwise null. */
+  /** The distinguished name in the client's verified TLS certificate, for example `CN=alice`. Null without one. */
   readonly peerName: string | null
   /** The time at which the credentials of the connection expire, in milliseconds since 1970. Null or missing: never. */
   readonly expiresAtMs?: number | null
@@ -94,7 +94,7 @@ export interface TlsIdentity {
   readonly trusted?: string
 }
 
-/** The TLS settings of outgoing connections. Without `trusted`, the client trusts public authorities. */
+/** The TLS settings of outgoing connections. Without `trusted`, the client trusts the public CAs. */
 export interface TlsClientOptions extends TlsIdentity {
   /**
    * False disables host name verification, like an empty `ssl.endpoint.identification.algorithm` in Kafka. Default:
@@ -136,7 +136,7 @@ export interface NetworkListener {
 /** Opens listening sockets and connections. */
 export interface Network {
   /**
-   * Port 0 selects a free port. Accepted connections reuse memory. Rejects with `NetworkError`, for example
+   * Port 0 selects a free port. Accepted connections reuse their read buffer. Rejects with `NetworkError`, for example
    * ADDRESS_IN_USE.
    */
   listen(options: {

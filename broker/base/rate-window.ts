@@ -1,6 +1,6 @@
 /**
- * Measures a rate over a number of samples, as Kafka does for quotas. The rate is always calculated over at least N - 1
- * sample periods. Otherwise, the first values would exceed any limit.
+ * Measures a rate over a sliding window of N samples, as Kafka does for quotas. The window counts as at least N - 1
+ * sample periods long. Otherwise, dividing by a very short window would make the initial rate exceed any quota.
  */
 import type { Clock } from './clock.ts'
 
@@ -33,7 +33,7 @@ export class RateWindow {
   /** Adds a value. */
   record(value: number, size: WindowSize): void {
     const nowMs = this.#clock.monotonicMs()
-    this.#removeOld(nowMs, size)
+    this.#removeExpiredSamples(nowMs, size)
     const latest = this.#samples.at(-1)
     if (latest !== undefined && nowMs - latest.startMs < size.sampleMs) latest.value += value
     else this.#samples.push({ startMs: nowMs, value })
@@ -42,7 +42,7 @@ export class RateWindow {
   /** Returns the current total. */
   total(size: WindowSize): WindowTotal {
     const nowMs = this.#clock.monotonicMs()
-    this.#removeOld(nowMs, size)
+    this.#removeExpiredSamples(nowMs, size)
     const elapsedMs = nowMs - (this.#samples[0]?.startMs ?? nowMs)
     return {
       sum: this.#samples.reduce((sum, { value }) => sum + value, 0),
@@ -50,7 +50,7 @@ export class RateWindow {
     }
   }
 
-  #removeOld(nowMs: number, { sampleCount, sampleMs }: WindowSize): void {
+  #removeExpiredSamples(nowMs: number, { sampleCount, sampleMs }: WindowSize): void {
     const [oldestSample] = this.#samples
     if (oldestSample === undefined || nowMs - oldestSample.startMs < sampleCount * sampleMs) return
     this.#samples = this.#samples.filter(({ startMs }) => nowMs - startMs < sampleCount * sampleMs)

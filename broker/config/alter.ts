@@ -20,10 +20,10 @@ import { findTopicConfigProblem, topicConfigs } from './topic-configs.ts'
 /** The name of a broker config for a single listener: `listener.name.<listener>.<config>`. */
 const LISTENER_PREFIX = /^listener\.name\.[^.]*\./
 
-/** Keys and certificates can be changed only per listener. */
+/** Key and certificate configs, which can be changed only per listener. */
 const ONLY_PER_LISTENER = /^ssl\.(key|keystore|truststore)\./
 
-/** Configs of a single listener that can be set for all brokers at once. */
+/** Listener-prefixed configs that can also be set as a cluster-wide default. */
 const CLUSTER_WIDE_PER_LISTENER: ReadonlySet<string> = new Set([
   'max.connections',
   'max.connection.creation.rate',
@@ -77,7 +77,7 @@ export function applyIncremental(
       result.delete(operation.name)
       continue
     }
-    const value = valueAfter(definitionFor(scope, operation.name), operation, () => {
+    const value = applyOperation(definitionFor(scope, operation.name), operation, () => {
       const override = result.get(operation.name)
       if (override !== undefined) return override
       return scope === 'topic'
@@ -144,8 +144,7 @@ function catalogueOf(scope: ConfigScope): ConfigCatalogue {
 }
 
 /**
- * Returns the definition of a config, or undefined if the name is unknown. Also accepts the name of a config
- * for a single listener.
+ * Returns the definition of a config, or undefined if the name is unknown. Also accepts names with a listener prefix.
  */
 function definitionFor(scope: ConfigScope, name: string): ConfigDefinition | undefined {
   return catalogueOf(scope).get(isBrokerScope(scope) ? name.replace(LISTENER_PREFIX, '') : name)
@@ -169,7 +168,7 @@ function checkChange(scope: ConfigScope, name: string, value: string): void {
 }
 
 /**
- * Returns the reason why one running broker, or all running brokers, cannot change this config. Source:
+ * Returns the reason why this config cannot be updated dynamically in this scope, or null. Source:
  * DynamicBrokerConfig.validateConfigs.
  */
 function findBrokerUpdateProblem(scope: ConfigScope, name: string): string | null {
@@ -178,13 +177,13 @@ function findBrokerUpdateProblem(scope: ConfigScope, name: string): string | nul
   if (ONLY_PER_LISTENER.test(name))
     return `Cannot update this config without a listener: set listener.name.<listener>.${name}`
   if (scope === 'broker') return null
-  const forListener = name.replace(LISTENER_PREFIX, '')
+  const unprefixedName = name.replace(LISTENER_PREFIX, '')
   const isPerBroker =
-    updateMode === 'per-broker' || (forListener !== name && !CLUSTER_WIDE_PER_LISTENER.has(forListener))
+    updateMode === 'per-broker' || (unprefixedName !== name && !CLUSTER_WIDE_PER_LISTENER.has(unprefixedName))
   return isPerBroker ? `Cannot update this config at cluster level, only per broker: ${name}` : null
 }
 
-function valueAfter(
+function applyOperation(
   definition: ConfigDefinition | undefined,
   change: ConfigOperation,
   currentValue: () => string,

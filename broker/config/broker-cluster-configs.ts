@@ -16,7 +16,7 @@ function dynamic(options: DefinitionOptions = {}): DefinitionOptions {
   return { update: 'cluster-wide', ...options }
 }
 
-/** The definitions of the configs in this file. */
+/** The cluster-related part of `brokerConfigs`. */
 export const brokerClusterConfigs = [
   int('node.id', null, 'ID of the node in the cluster.', { min: 0, since: '3.0' }),
   int('broker.id', -1, 'ID of the broker; the same as node.id.'),
@@ -176,7 +176,7 @@ export const brokerClusterConfigs = [
   int(
     'leader.imbalance.per.broker.percentage',
     10,
-    'Allowed percentage of partitions of a broker that are not led by their preferred leader. When it is exceeded, the controller elects preferred leaders.',
+    'Allowed leader imbalance per broker: the percentage of its preferred partitions that it does not lead. When it is exceeded, the controller elects preferred leaders.',
   ),
   boolean(
     'unclean.leader.election.enable',
@@ -242,17 +242,17 @@ export const brokerClusterConfigs = [
   int(
     'fetch.purgatory.purge.interval.requests',
     1_000,
-    'Number of requests in the fetch purgatory after which completed requests are removed from it.',
+    'Purge interval of the fetch purgatory, in number of requests.',
   ),
   int(
     'producer.purgatory.purge.interval.requests',
     1_000,
-    'Number of requests in the produce purgatory after which completed requests are removed from it.',
+    'Purge interval of the produce purgatory, in number of requests.',
   ),
   int(
     'delete.records.purgatory.purge.interval.requests',
     1,
-    'Number of requests in the DeleteRecords purgatory after which completed requests are removed from it.',
+    'Purge interval of the DeleteRecords purgatory, in number of requests.',
     {
       since: '0.11',
     },

@@ -13,7 +13,7 @@ export const brokerConfigs = catalogueOf(
 
 /**
  * Groups of configs with the same meaning, in order of precedence. The first config with a value applies.
- * DescribeConfigs returns the whole group for each config of the group.
+ * DescribeConfigs lists them as synonyms.
  */
 const BROKER_SYNONYM_GROUPS: readonly (readonly string[])[] = [
   ['log.retention.ms', 'log.retention.minutes', 'log.retention.hours'],

@@ -19,7 +19,7 @@ function dynamic(options: DefinitionOptions = {}): DefinitionOptions {
 
 const CODEC_ID = { min: 0, max: 4 }
 
-/** The definitions of the configs in this file. */
+/** The coordinator-related part of `brokerConfigs`. */
 export const brokerCoordinatorConfigs = [
   int(
     'group.initial.rebalance.delay.ms',
@@ -340,13 +340,13 @@ export const brokerCoordinatorConfigs = [
   int(
     'add.partitions.to.txn.retry.backoff.ms',
     20,
-    'Maximum milliseconds between two attempts of a broker to add a partition to a transaction. The broker tries again while the previous transaction is ending.',
+    'Maximum backoff in milliseconds before a broker retries adding a partition to a transaction. It retries while the previous transaction is still completing.',
     { min: 1, since: '4.0' },
   ),
   int(
     'add.partitions.to.txn.retry.backoff.max.ms',
     100,
-    'Maximum milliseconds in which a broker tries again to add a partition to a transaction. After this time, the client must try again.',
+    'Total milliseconds that a broker keeps retrying to add a partition to a transaction. After that, the client must retry.',
     { min: 0, since: '4.0' },
   ),
   boolean('transaction.two.phase.commit.enable', false, 'Whether producers can use two-phase commit.', {

@@ -29,7 +29,7 @@ const NOT_ZERO_RETENTION = {
     Number(value) === -1 || Number(value) >= 1 ? null : 'it must be -1 or at least 1',
 }
 
-/** The definitions of the configs in this file. */
+/** The log-related part of `brokerConfigs`. */
 export const brokerLogConfigs = [
   string('log.dir', '/tmp/kafka-logs', 'Directory of the logs. Only used if log.dirs is not set.'),
   string('log.dirs', null, 'Directories of the logs, separated by commas. If unset, log.dir is used.'),
@@ -218,7 +218,7 @@ export const brokerLogConfigs = [
   int(
     'log.roll.jitter.hours',
     0,
-    'Maximum random reduction of log.roll.hours, in hours. Only used if log.roll.jitter.ms is not set.',
+    'Maximum random jitter that is subtracted from log.roll.hours, in hours. Only used if log.roll.jitter.ms is not set.',
     { min: 0 },
   ),
   long('log.roll.jitter.ms', null, 'Default of the topic config segment.jitter.ms.', dynamic()),

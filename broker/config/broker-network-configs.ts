@@ -25,7 +25,7 @@ function perBroker(options: DefinitionOptions = {}): DefinitionOptions {
 
 const STORE_TYPES = ['JKS', 'PKCS12', 'PEM']
 
-/** The definitions of the configs in this file. */
+/** The network and security part of `brokerConfigs`. */
 export const brokerNetworkConfigs = [
   string(
     'advertised.listeners',
@@ -84,7 +84,7 @@ export const brokerNetworkConfigs = [
   int(
     'socket.listen.backlog.size',
     50,
-    'Maximum number of new connections that wait until the broker accepts them.',
+    'Maximum number of pending connections that the broker has not accepted yet.',
     {
       min: 1,
       since: '3.2',

@@ -133,7 +133,7 @@ export interface ShareGroupLimits {
 /** Values of group.consumer.migration.policy. */
 export type MigrationPolicy = 'bidirectional' | 'upgrade' | 'downgrade' | 'disabled'
 
-/** The rack-aware replica selector of Kafka. The default selector always selects the leader. */
+/** The rack-aware replica selector of Kafka. Without it, consumers always fetch from the leader. */
 export const RACK_AWARE_SELECTOR = 'org.apache.kafka.common.replica.RackAwareReplicaSelector'
 
 /** Converts the configs of a broker to typed values. The values were validated when they were set. */

@@ -18,7 +18,7 @@ export const CLIENT_ATTRIBUTES = [
 /** A client attribute that a subscription can match. */
 export type ClientAttribute = (typeof CLIENT_ATTRIBUTES)[number]
 
-/** One condition of the config `match`. The regular expression must match the whole attribute. */
+/** One condition in the `match` config. The regular expression must match the whole attribute. */
 export interface ClientMatch {
   readonly attribute: ClientAttribute
   readonly pattern: RegExp
@@ -41,7 +41,7 @@ export const clientMetricsConfigs = catalogueOf([
   int(
     'interval.ms',
     DEFAULT_PUSH_INTERVAL_MS,
-    'Milliseconds between two requests in which a client sends its metrics.',
+    'Interval in milliseconds at which a client pushes its metrics.',
     dynamic({ min: 100, max: 3_600_000 }),
   ),
   list(
@@ -58,7 +58,7 @@ export const clientMetricsConfigs = catalogueOf([
   ),
 ])
 
-/** Parses a value of the config `match`. Returns null if the value is invalid. */
+/** Parses the `match` config. Returns null if the value is invalid. */
 export function matchesFrom(value: string): readonly ClientMatch[] | null {
   const matches: ClientMatch[] = []
   for (const item of listItems(value)) {

@@ -35,8 +35,7 @@ export const CONFIG_SOURCES = {
 } as const
 
 /**
- * Whether the config of a running broker can be changed: not at all, only per broker, or also for the whole
- * cluster.
+ * Kafka's dynamic update mode: whether, and in which scope, a config can be changed while the broker runs.
  */
 export type UpdateMode = 'read-only' | 'per-broker' | 'cluster-wide'
 
@@ -56,7 +55,7 @@ export interface ConfigDefinition {
   readonly type: ConfigType
   /** The default value in Kafka's format, or null if there is no default. */
   readonly default: string | null
-  /** One or two sentences. They include the unit of the value. */
+  /** The description for users: one or two sentences that include the unit. */
   readonly documentation: string
   /**
    * Describes the allowed values, for example "at least 0". Null if the config accepts all values of its
@@ -143,8 +142,8 @@ export function listItems(value: string): string[] {
 }
 
 /**
- * Parses a numeric value. Numbers above 2^53 become `Infinity`: Kafka uses 2^63-1 for "no limit", and other
- * numbers of this size are larger than any time, size or count.
+ * Parses a numeric value. Numbers above 2^53 become `Infinity`: Kafka uses 2^63-1 for "no limit", and any other value
+ * this large is unlimited in practice.
  */
 export function numericValue(value: string): number {
   const number = Number(value.trim())

@@ -31,7 +31,7 @@ export const groupConfigs = catalogueOf([
   string(
     'share.auto.offset.reset',
     'latest',
-    'The offset at which a new share group starts to read: latest, earliest, or the first record that is younger than a duration.',
+    'The offset at which a new share group starts to read: latest, earliest, or the first record within a given duration before now.',
     {
       update: 'cluster-wide',
       rule: AUTO_OFFSET_RESET,
@@ -47,7 +47,7 @@ export const groupConfigs = catalogueOf([
   string(
     'share.isolation.level',
     'read_uncommitted',
-    'With read_committed, a share group does not receive records of open and aborted transactions. With read_uncommitted, it receives all records.',
+    'With read_committed, a share group does not receive records of open or aborted transactions. With read_uncommitted, it receives all records.',
     { update: 'cluster-wide', oneOf: ['read_committed', 'read_uncommitted'], since: '4.1' },
   ),
   int(

@@ -7,7 +7,7 @@ import {
   resolveGroupConfig,
 } from './resolve.ts'
 
-/** The typed settings of the members of a group. */
+/** The session timeouts and heartbeat intervals that apply to a group's members. */
 export interface GroupSettings {
   readonly consumerSessionTimeoutMs: number
   readonly consumerHeartbeatIntervalMs: number

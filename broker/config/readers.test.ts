@@ -12,14 +12,14 @@ import { CONFIGS_WITHOUT_EFFECT } from './without-effect.ts'
 const ROOT = path.resolve(import.meta.dirname, '..')
 
 /** These files contain config names, but do not use the values: definitions, lists and tests. */
-const NO_READERS =
+const IGNORED_FILES =
   /\.test\.ts$|^testing\/|^wire\/|^config\/(.*-configs|alter|without-effect)\.ts$|^(start-options|timer-profiles)\.ts$/
 
 /**
  * These files copy configs into typed settings. A config in these files has an effect only if another file uses
  * the field.
  */
-const SETTINGS = new Set([
+const SETTINGS_FILES = new Set([
   'config/broker-settings.ts',
   'config/topic-settings.ts',
   'config/group-settings.ts',
@@ -29,12 +29,12 @@ const sources = new Map(
   fs
     .readdirSync(ROOT, { recursive: true, encoding: 'utf8' })
     .map((file) => file.replaceAll(path.sep, '/'))
-    .filter((file) => file.endsWith('.ts') && !NO_READERS.test(file))
+    .filter((file) => file.endsWith('.ts') && !IGNORED_FILES.test(file))
     .map((file) => [file, fs.readFileSync(path.join(ROOT, file), 'utf8')] as const),
 )
 
-/** The identifiers that files outside of `config/` use. Declarations and assignments do not count. */
-const usedWords = new Set(
+/** All identifiers that are read outside `config/`. Declarations and assignments do not count. */
+const usedIdentifiers = new Set(
   [...sources].flatMap(([file, text]) =>
     file.startsWith('config/')
       ? []
@@ -47,10 +47,10 @@ function readersOf(name: string): string[] {
   const literal = `'${name}'`
   return [...sources].flatMap(([file, text]) => {
     if (!text.includes(literal)) return []
-    if (!SETTINGS.has(file)) return [file]
+    if (!SETTINGS_FILES.has(file)) return [file]
     const escaped = literal.replaceAll('.', '\\.')
     const [, field] = new RegExp(`(\\w+):\\s[^,{}']*${escaped}`).exec(text) ?? []
-    return field === undefined || usedWords.has(field) ? [file] : []
+    return field === undefined || usedIdentifiers.has(field) ? [file] : []
   })
 }
 
@@ -81,7 +81,7 @@ describe('every config', () => {
     expect(usedConfigs.map(({ name }) => `${name}: ${readersOf(name).join(', ')}`)).toEqual([])
   })
 
-  it('in CONFIGS_WITHOUT_EFFECT exists, and its documentation states that it has no effect', () => {
+  it('listed in CONFIGS_WITHOUT_EFFECT exists and is documented as having no effect', () => {
     const names = new Map(all.map((config) => [config.name, config]))
     for (const name of CONFIGS_WITHOUT_EFFECT)
       expect(names.get(name)?.documentation, name).toMatch(/Has no effect in this cluster\.$/)

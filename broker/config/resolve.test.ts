@@ -130,7 +130,7 @@ describe('DescribeConfigs', () => {
     })
   })
 
-  it('returns the configs for all brokers', () => {
+  it('returns the cluster-wide default broker configs', () => {
     expect(
       describeDefaultBrokerConfigs(broker.dynamicDefault).map((config) => [
         config.name,

@@ -19,13 +19,13 @@ export type ConfigValues = ReadonlyMap<string, string>
 export interface BrokerConfigSources {
   /** Static configs, which are set when the broker starts. */
   readonly static: ConfigValues
-  /** Dynamic configs for all brokers (the broker resource with an empty name). */
+  /** Dynamic cluster-wide defaults (the broker resource with an empty name). */
   readonly dynamicDefault: ConfigValues
   /** Dynamic configs for this broker. */
   readonly dynamic: ConfigValues
 }
 
-/** A broker without configured values. */
+/** Empty config sources: every config has its default value. */
 export const NO_BROKER_CONFIGS: BrokerConfigSources = {
   static: new Map(),
   dynamicDefault: new Map(),
@@ -134,7 +134,7 @@ export function describeBrokerConfigs(
   return [...catalogueConfigs, ...describeUnknown(configuredNames, broker, names)]
 }
 
-/** Describes the dynamic configs for all brokers (the broker resource with an empty name). */
+/** Describes the dynamic cluster-wide defaults (the broker resource with an empty name). */
 export function describeDefaultBrokerConfigs(
   dynamicDefault: ConfigValues,
   names: readonly string[] | null = null,

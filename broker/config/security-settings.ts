@@ -28,7 +28,7 @@ export interface DelegationTokenSettings {
   readonly renewalMs: number
 }
 
-/** The files with keys and certificates. Their content determines the format. Passwords can be empty. */
+/** The files with keys and certificates. The format is detected from the file content. Passwords can be empty. */
 export interface TlsStoreSettings {
   readonly keyStore: string | null
   readonly keyStorePassword: string
@@ -37,9 +37,9 @@ export interface TlsStoreSettings {
   readonly trustStorePassword: string
 }
 
-/** How OAuth tokens are checked. */
+/** Settings for the validation of OAuth tokens. */
 export interface OAuthSettings {
-  /** Null to accept unsecured tokens. */
+  /** The JWKS endpoint. If null, the broker accepts unsigned tokens. */
   readonly keysUrl: string | null
   readonly audiences: readonly string[]
   readonly issuer: string | null

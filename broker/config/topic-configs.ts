@@ -185,7 +185,7 @@ export const topicConfigs = catalogueOf([
   long(
     'max.compaction.lag.ms',
     MAX_LONG,
-    'Maximum milliseconds after which a record must be compacted.',
+    'Maximum milliseconds that a record can remain uncompacted.',
     dynamic('log.cleaner.max.compaction.lag.ms', { min: 1, since: '2.3' }),
   ),
   int(
@@ -276,7 +276,7 @@ export const topicConfigs = catalogueOf([
   int(
     'segment.bytes',
     1_073_741_824,
-    'Maximum size of a segment file in bytes. Retention and compaction process complete segments.',
+    'Maximum size of a segment file in bytes. Retention and compaction always work on whole segments.',
     dynamic('log.segment.bytes', { min: MIB, max: MAX_INT32, since: '0.8.1' }),
   ),
   int(
@@ -288,7 +288,7 @@ export const topicConfigs = catalogueOf([
   long(
     'segment.jitter.ms',
     0,
-    'Maximum random reduction of segment.ms in milliseconds. It prevents many partitions from creating new segments at the same time.',
+    'Maximum random jitter in milliseconds that is subtracted from segment.ms. It prevents many partitions from creating new segments at the same time.',
     dynamic([{ name: 'log.roll.jitter.ms' }, { name: 'log.roll.jitter.hours', factor: HOURS_TO_MS }], {
       min: 0,
       since: '0.8.2',
@@ -311,7 +311,7 @@ export const topicConfigs = catalogueOf([
   ),
 ])
 
-/** Returns the reason why valid configs cannot be combined, or null. */
+/** Checks for conflicts between topic configs. Returns the problem, or null. */
 export function findTopicConfigProblem(valueOf: (name: string) => string): string | null {
   const min = BigInt(valueOf('min.compaction.lag.ms').trim())
   const max = BigInt(valueOf('max.compaction.lag.ms').trim())

@@ -9,15 +9,15 @@ export interface TopicSettings {
   readonly logConfig: LogConfig
   readonly minInSyncReplicas: number
   readonly isUncleanLeaderElectionEnabled: boolean
-  /** Replicas whose replication is throttled. The configs of the brokers contain the maximum rates. */
+  /** Replicas whose replication is throttled. The throttle rates are broker configs. */
   readonly leaderThrottledReplicas: ThrottledReplicas
   readonly followerThrottledReplicas: ThrottledReplicas
   /** The subject name strategy for keys. Null if key schema validation is off. */
-  readonly checkedKeySubjects: SubjectNameStrategy | null
-  readonly checkedValueSubjects: SubjectNameStrategy | null
+  readonly keyValidationStrategy: SubjectNameStrategy | null
+  readonly valueValidationStrategy: SubjectNameStrategy | null
 }
 
-/** The name of a subject comes from the topic, from the record type, or from both. */
+/** How a schema's subject name is derived: from the topic name, from the record type, or from both. */
 export type SubjectNameStrategy = 'topic' | 'record' | 'topic and record'
 
 /** All replicas of a topic, or a set of `partition:broker` pairs. */
@@ -35,10 +35,10 @@ export function topicSettingsFrom(overrides: ConfigValues, broker: BrokerConfigS
     isUncleanLeaderElectionEnabled: isTrue(text('unclean.leader.election.enable')),
     leaderThrottledReplicas: throttledReplicasFrom(text('leader.replication.throttled.replicas')),
     followerThrottledReplicas: throttledReplicasFrom(text('follower.replication.throttled.replicas')),
-    checkedKeySubjects: isTrue(text('confluent.key.schema.validation'))
+    keyValidationStrategy: isTrue(text('confluent.key.schema.validation'))
       ? strategyFrom(text('confluent.key.subject.name.strategy'))
       : null,
-    checkedValueSubjects: isTrue(text('confluent.value.schema.validation'))
+    valueValidationStrategy: isTrue(text('confluent.value.schema.validation'))
       ? strategyFrom(text('confluent.value.subject.name.strategy'))
       : null,
   }

@@ -17,8 +17,8 @@ import { type AppendOrigin, type AppendResult, forcedCompression } from './log-t
 
 /**
  * Validates and converts produced batches before the log assigns their offsets. Usually only the header is
- * read. The records are read only for compacted topics (keys are required), for a forced compression type, and
- * for strict validation.
+ * read. The records are read only for compacted topics (keys are required), when the topic enforces a compression type,
+ * and for strict validation.
  */
 
 /** Maximum number of record errors in one response. */
@@ -30,7 +30,7 @@ export interface RecordError {
   readonly message: string
 }
 
-/** The error INVALID_RECORD with the rejected records. Produce responses since version 8 contain them. */
+/** An INVALID_RECORD error that lists the rejected records, for Produce responses of version 8 and later. */
 export class InvalidRecordsError extends KafkaError {
   readonly recordErrors: readonly RecordError[]
 
@@ -49,7 +49,7 @@ export interface PreparationOptions {
   readonly isStrict: boolean
 }
 
-/** Returns the headers of the batches to append on the leader. @throws KafkaError as `validateProducedBatches`. */
+/** Returns the headers of the batches to append on the leader. @throws KafkaError; see `validateProducedBatches`. */
 export function validateForAppend(
   records: Buffer,
   origin: AppendOrigin,
@@ -114,7 +114,7 @@ export function convertForAppend(
 }
 
 /** Writes consecutive offsets and the leader epoch into the batches. Changes the buffer in place. */
-export function placeBatches(
+export function assignBatchOffsets(
   bytes: Buffer,
   headers: readonly BatchHeader[],
   position: { readonly baseOffset: number; readonly leaderEpoch: number },
@@ -151,7 +151,7 @@ export function checkFetchedBatches(records: Buffer, endOffset: number): BatchHe
   return headers
 }
 
-/** Returns the number of decompressed bytes. */
+/** Validates each record of the batch. Returns the number of bytes that had to be decompressed. */
 function checkRecords(bytes: Buffer, header: BatchHeader, options: PreparationOptions): number {
   const errors: RecordError[] = []
   const requiresKeys = options.config.cleanupPolicy.isCompact

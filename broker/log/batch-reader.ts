@@ -16,8 +16,8 @@ import type { Segment } from './segment.ts'
 const READ_WINDOW_BYTES = 512 * KIB
 
 /**
- * Reads the batches of a closed segment in order, and validates each batch. All batches use the same memory.
- * The caller requests each batch, so it can pause between two batches.
+ * Reads the batches of a closed segment in order, and validates each batch. The read buffer is reused. The caller pulls
+ * one batch at a time, so it can pause between batches.
  */
 export class BatchReader {
   /** Number of bytes read from the disk. */
@@ -50,7 +50,7 @@ export class BatchReader {
     return { header, bytes: this.#bytes }
   }
 
-  /** Returns true if the current batch is the last batch of the segment. */
+  /** True once the last batch of the segment has been read. */
   get isAtEnd(): boolean {
     return this.#position >= this.#segment.sizeBytes
   }
@@ -80,7 +80,7 @@ export class BatchReader {
   }
 }
 
-/** Reads the records of a batch in order, with their positions. The caller requests each record. */
+/** Reads the records of a batch in order, with their positions. The caller pulls one record at a time. */
 export class BatchRecords {
   /** The decompressed records. */
   readonly payload: Buffer

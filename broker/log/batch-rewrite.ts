@@ -58,7 +58,7 @@ export function rewriteBatch(
   const records =
     deleteHorizonMs === null
       ? joinRanges(retained)
-      : shiftTimes(retained, subtractInt64(header.baseTimestampMs, deleteHorizonMs))
+      : shiftTimestamps(retained, subtractInt64(header.baseTimestampMs, deleteHorizonMs))
   const payload = header.compression === 'none' ? records : compress(header.compression, records)
   const batch = copyHeader(bytes, header, payload.length)
   payload.copy(batch, BATCH_HEADER_BYTES)
@@ -103,7 +103,7 @@ function joinRanges({ payload, ranges }: KeptRecords): Buffer {
 }
 
 /** Copies the records and adds `shiftMs` to their timestamp deltas. */
-function shiftTimes({ payload, ranges }: KeptRecords, shiftMs: Int64): Buffer {
+function shiftTimestamps({ payload, ranges }: KeptRecords, shiftMs: Int64): Buffer {
   const cursor = new RecordCursor(payload, 0, payload.length)
   const parts: {
     readonly from: number
@@ -117,10 +117,10 @@ function shiftTimes({ payload, ranges }: KeptRecords, shiftMs: Int64): Buffer {
     cursor.readVarint()
     cursor.skip(1)
     const delta = addInt64(cursor.readVarlong(), shiftMs)
-    const recordStart = cursor.position
+    const remainingFieldsStart = cursor.position
     const recordEnd = entryAt(ranges, index + 1)
-    const bodyBytes = 1 + varintSize(delta) + recordEnd - recordStart
-    parts.push({ from: recordStart, to: recordEnd, delta, bodyBytes })
+    const bodyBytes = 1 + varintSize(delta) + recordEnd - remainingFieldsStart
+    parts.push({ from: remainingFieldsStart, to: recordEnd, delta, bodyBytes })
     sizeBytes += varintSize(bodyBytes) + bodyBytes
   }
   const result = Buffer.allocUnsafe(sizeBytes)

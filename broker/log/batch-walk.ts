@@ -49,8 +49,8 @@ export function walkHeaders(
 }
 
 /**
- * Reads every batch of `range` completely and validates its format, checksum and offsets, which must increase
- * from `minOffset`. `visit` can return false to reject a batch. The batch begins at `header.position` of the
+ * Reads every batch of `range` completely and validates its format, checksum and offsets. The offsets must increase and
+ * be at least `minOffset`. `visit` can return false to reject a batch. The batch begins at `header.position` of the
  * buffer. The buffer is valid only during the call.
  * @returns the position after the last valid batch. The bytes after this position are corrupt or incomplete.
  * @throws DiskError.

@@ -41,8 +41,8 @@ export function parseOffsetCheckpoint(text: string): Map<string, number> | null 
   if (rows === null) return null
   const offsets = new Map<string, number>()
   for (const [topic, partition, offset] of rows) {
-    const value = parseWhole(offset)
-    if (topic === undefined || parseWhole(partition) === null || value === null) return null
+    const value = parseWholeNumber(offset)
+    if (topic === undefined || parseWholeNumber(partition) === null || value === null) return null
     offsets.set(`${topic}-${partition}`, value)
   }
   return offsets
@@ -66,8 +66,8 @@ export function parseEpochCheckpoint(text: string): EpochEntry[] | null {
   if (rows === null) return null
   const entries: EpochEntry[] = []
   for (const row of rows) {
-    const epoch = parseWhole(row[0])
-    const startOffset = parseWhole(row[1])
+    const epoch = parseWholeNumber(row[0])
+    const startOffset = parseWholeNumber(row[1])
     if (epoch === null || startOffset === null) return null
     const last = entries.at(-1)
     if (last !== undefined && (last.epoch >= epoch || last.startOffset >= startOffset)) return null
@@ -117,7 +117,7 @@ export function readMetaProperties(disk: Disk, directory: string): MetaPropertie
       values.set(line.slice(0, separator).trim(), line.slice(separator + 1).trim())
   }
   const clusterId = values.get('cluster.id')
-  const nodeId = parseWhole(values.get('node.id'))
+  const nodeId = parseWholeNumber(values.get('node.id'))
   const directoryId = values.get('directory.id')
   if (values.get('version') !== '1' || clusterId === undefined) return null
   return nodeId === null || directoryId === undefined ? null : { clusterId, nodeId, directoryId }
@@ -134,8 +134,8 @@ export function readTextIfExists(disk: Disk, path: string): string | null {
 }
 
 /**
- * Replaces a file without a sync. After a power failure, the file may be corrupt. Use it only for files that
- * the broker can create again. Syncing one file per partition would make the start much slower.
+ * Replaces a file without a sync. After a power failure, the file may be corrupt. Use it only for files that the broker
+ * can rebuild. Syncing one file per partition would make startup much slower.
  */
 export function replaceWithoutSync(disk: Disk, path: string, content: string | Uint8Array): void {
   const temporary = `${path}.tmp`
@@ -152,7 +152,7 @@ export function replaceWithoutSync(disk: Disk, path: string, content: string | U
 function parseRows(text: string, columnCount: number): string[][] | null {
   const lines = text.split(/\r?\n/)
   if (lines[0] !== String(CHECKPOINT_VERSION)) return null
-  const count = parseWhole(lines[1])
+  const count = parseWholeNumber(lines[1])
   if (count === null || count > MAX_CHECKPOINT_LINES) return null
   const rows: string[][] = []
   for (const line of lines.slice(2)) {
@@ -164,7 +164,7 @@ function parseRows(text: string, columnCount: number): string[][] | null {
   return rows.length === count ? rows : null
 }
 
-function parseWhole(text: string | undefined): number | null {
+function parseWholeNumber(text: string | undefined): number | null {
   if (text === undefined || !/^\d{1,16}$/.test(text)) return null
   const value = Number(text)
   return Number.isSafeInteger(value) ? value : null

@@ -4,8 +4,8 @@ import type { BatchHeader } from '../wire/record-batch.ts'
 import type { AbortedTransaction } from './transaction-index.ts'
 
 /**
- * Tracks the transactions of a log while compaction reads its batches in order. It finds aborted records, and
- * markers of transactions that have no records any more. Source: Kafka's CleanedTransactionMetadata.
+ * Tracks the transactions of a log while compaction reads its batches in order. It finds aborted records, and markers
+ * whose transactions have no records left. Source: Kafka's CleanedTransactionMetadata.
  */
 export class CleanedTransactions {
   /** Ordered by first offset, descending: the last element is the next transaction. */
@@ -22,9 +22,9 @@ export class CleanedTransactions {
     this.#notStarted = transactions.toSorted((a, b) => b.firstOffset - a.firstOffset)
   }
 
-  /** Adds a data batch. Returns true when its transaction was aborted. */
+  /** Processes a data batch. Returns true when its transaction was aborted. */
   onRecords(header: BatchHeader): boolean {
-    this.#begin(header.lastOffset)
+    this.#openTransactionsUpTo(header.lastOffset)
     if (!header.isTransactional) return false
     const entry = this.#abortedByProducer.get(header.producerId)
     if (entry === undefined) {
@@ -35,9 +35,9 @@ export class CleanedTransactions {
     return true
   }
 
-  /** Adds a control batch. Returns true when its transaction has no records any more. */
+  /** Processes a control batch. Returns true when its transaction has no records left. */
   onMarker(header: BatchHeader, marker: TransactionMarker | null): boolean {
-    this.#begin(header.lastOffset)
+    this.#openTransactionsUpTo(header.lastOffset)
     // An earlier pass has removed the only record of the batch, or the record is not a transaction marker.
     if (marker === null) return header.recordCount === 0
     if (marker.isCommit) return !this.#committedProducers.delete(header.producerId)
@@ -48,14 +48,14 @@ export class CleanedTransactions {
     return false
   }
 
-  /** Returns the aborted transactions that still have records, and whose markers were added since the last call. */
+  /** Returns the aborted transactions that ended since the last call and must stay in the transaction index. */
   takeRetained(): AbortedTransaction[] {
     const retained = this.#retained
     this.#retained = []
     return retained
   }
 
-  #begin(offset: number): void {
+  #openTransactionsUpTo(offset: number): void {
     for (let next = this.#notStarted.at(-1); next !== undefined; next = this.#notStarted.at(-1)) {
       if (next.firstOffset > offset) return
       this.#notStarted.pop()

@@ -86,7 +86,7 @@ async function checkAfterCrash(
   expect(committedValues(log), context).toEqual(expected.state)
 }
 
-/** A disk whose rename operation fails once, at call number `failAt`. */
+/** Wraps `rename` so that it fails once, at call number `failAt`. */
 function failingRename(rename: MemoryDisk['rename'], failAt: number): MemoryDisk['rename'] {
   let count = 0
   return (from, to) => {
@@ -97,7 +97,7 @@ function failingRename(rename: MemoryDisk['rename'], failAt: number): MemoryDisk
 }
 
 describe('a log after a crash during compaction', () => {
-  it('contains either the old or the new segments, after a crash at any file change', async () => {
+  it('contains either the old or the new segments after a crash at any file operation', async () => {
     const { log, disk } = await createLog()
     const expected = { state: committedValues(log), end: log.logEndOffset, point: log.recoveryPoint }
     disk.changesUntilKill = 1_000_000
@@ -119,7 +119,7 @@ describe('a log after a crash during compaction', () => {
     }
   })
 
-  it('is complete, after a crash at any written byte', async () => {
+  it('loses no data after a crash at any written byte', async () => {
     const { log, disk } = await createLog()
     const expected = { state: committedValues(log), end: log.logEndOffset, point: log.recoveryPoint }
     disk.bytesUntilKill = 1_000_000
@@ -138,7 +138,7 @@ describe('a log after a crash during compaction', () => {
     }
   })
 
-  it('is complete when recovery crashes too', async () => {
+  it('loses no data if the recovery also crashes', async () => {
     const { log } = await createLog()
     const expected = { state: committedValues(log), end: log.logEndOffset, point: log.recoveryPoint }
     for (let first = 0; first < 60; first += CASE_STEP) {

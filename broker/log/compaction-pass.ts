@@ -17,8 +17,8 @@ import type { AbortedTransaction } from './transaction-index.ts'
 
 /**
  * One compaction pass over one log. It has two phases. First, it collects the latest offset of each key in the
- * part of the log that is not compacted yet. Then it rewrites the closed segments without the records whose key
- * has a later record. Offsets do not change.
+ * part of the log that is not compacted yet. Then it rewrites the closed segments and drops each record that is
+ * superseded by a later record with the same key. Offsets do not change.
  *
  * The pass is a generator, so the caller can pause or stop it between two steps. The caller must await a
  * yielded promise before it continues. When the pass is stopped, it deletes the files that are not part of the
@@ -26,7 +26,7 @@ import type { AbortedTransaction } from './transaction-index.ts'
  * horizons.
  */
 
-/** Input of a compaction pass. */
+/** The operations on the log that a compaction pass needs. */
 export interface CompactionHost {
   readonly disk: Disk
   readonly handles: FileHandles
@@ -41,8 +41,8 @@ export interface CompactionHost {
    */
   isLastOfProducer(header: BatchHeader): boolean
   /**
-   * Deletes the producer snapshots before `offset`. Their state can contain an open transaction whose marker
-   * the pass removes.
+   * Deletes the producer snapshots before `offset`. They might list a transaction as open whose marker this pass
+   * removes; loading them would reopen that transaction.
    * @throws DiskError.
    */
   removeSnapshotsBefore(offset: number): void
@@ -57,7 +57,7 @@ export interface CompactionHost {
 export interface CompactionOptions {
   readonly config: LogConfig
   readonly nowMs: number
-  /** Memory for the keys, in bytes. */
+  /** Size of the offset map (key to latest offset), in bytes. */
   readonly offsetMapBytes: number
   readonly seed: Uint8Array
 }
@@ -97,7 +97,7 @@ class CompactionPass {
   readonly #plan: CompactionPlan<Segment>
   readonly #options: CompactionOptions
   readonly #map: OffsetMap
-  readonly #end: number
+  readonly #endOffset: number
   #bytesRead = 0
   #bytesBefore = 0
   #bytesAfter = 0
@@ -110,10 +110,10 @@ class CompactionPass {
     this.#host = host
     this.#plan = plan
     this.#options = options
-    this.#end = last.nextOffset
+    this.#endOffset = last.nextOffset
     this.#map = new OffsetMap({
       memoryBytes: options.offsetMapBytes,
-      keyCount: this.#end - plan.dirtyFrom,
+      keyCount: this.#endOffset - plan.dirtyFrom,
       seed: options.seed,
     })
   }
@@ -138,7 +138,7 @@ class CompactionPass {
   }
 
   #transactions(startOffset: number): CleanedTransactions {
-    return new CleanedTransactions(this.#host.abortedTransactions(startOffset, this.#end))
+    return new CleanedTransactions(this.#host.abortedTransactions(startOffset, this.#endOffset))
   }
 
   /** Adds the keys after the last compacted offset to the map until the map is full. */
@@ -251,7 +251,7 @@ class CompactionPass {
     return isChanged
   }
 
-  /** Returns the retained part of a batch: the batch itself, a rewritten batch, or an empty batch. */
+  /** Returns 'whole' to keep the batch unchanged, a rewritten batch, or null if no record remains. */
   *#clean(
     bytes: Buffer,
     header: BatchHeader,
@@ -278,7 +278,7 @@ class CompactionPass {
   *#filter(
     bytes: Buffer,
     header: BatchHeader,
-    isTombstone: { readonly isPastHorizon: boolean; readonly deleteHorizonMs: number | null },
+    tombstoneRule: { readonly isPastHorizon: boolean; readonly deleteHorizonMs: number | null },
   ): Generator<CompactionStep, Buffer | 'whole' | null, void> {
     const records = new BatchRecords(bytes, header)
     const { view, payload } = records
@@ -286,7 +286,7 @@ class CompactionPass {
     let maxTimestampMs: Int64 = -1
     let hasTombstone = false
     for (let count = 1; records.next(); count += 1) {
-      if (this.#isKept(records, isTombstone.isPastHorizon)) {
+      if (this.#isKept(records, tombstoneRule.isPastHorizon)) {
         ranges.push(records.start, view.end)
         maxTimestampMs = maxInt64(maxTimestampMs, view.timestampMs)
         if (view.valueStart < 0 && view.offset <= this.#map.latestOffset) hasTombstone = true
@@ -294,15 +294,15 @@ class CompactionPass {
       if (count % RECORDS_PER_STEP === 0) yield 0
     }
     if (ranges.length === 0) return null
-    const deleteHorizonMs = hasTombstone ? isTombstone.deleteHorizonMs : null
+    const deleteHorizonMs = hasTombstone ? tombstoneRule.deleteHorizonMs : null
     if (deleteHorizonMs === null && ranges.length === header.recordCount * 2) return 'whole'
     return rewriteBatch(bytes, header, { payload, ranges, maxTimestampMs, deleteHorizonMs })
   }
 
   #isKept({ payload, view }: BatchRecords, isPastHorizon: boolean): boolean {
     if (view.offset > this.#map.latestOffset) return true
-    // Records without a key were written before the topic was configured for compaction. Compaction removes them,
-    // because no later record can have the same key.
+    // Records without a key were written before the topic was configured for compaction. Compaction removes them, as
+    // Kafka does.
     if (view.keyStart < 0) return false
     if (view.valueStart < 0 && isPastHorizon) return false
     return view.offset >= this.#map.get(payload, view.keyStart, view.keyEnd)
@@ -311,12 +311,12 @@ class CompactionPass {
 
 /** Returns a control batch with its delete horizon. */
 function setDeleteHorizon(bytes: Buffer, header: BatchHeader, deleteHorizonMs: number): Buffer {
-  const { payload, view, start } = readOnlyRecord(bytes, header)
+  const { payload, view, start } = readSingleRecord(bytes, header)
   const records = { payload, ranges: [start, view.end], maxTimestampMs: view.timestampMs, deleteHorizonMs }
   return rewriteBatch(bytes, header, records)
 }
 
-function readOnlyRecord(bytes: Buffer, header: BatchHeader): BatchRecords {
+function readSingleRecord(bytes: Buffer, header: BatchHeader): BatchRecords {
   const records = new BatchRecords(bytes, header)
   if (!records.next() || header.recordCount !== 1) {
     throw new KafkaError('CORRUPT_MESSAGE', 'A control batch does not contain exactly one record')

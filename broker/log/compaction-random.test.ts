@@ -67,13 +67,14 @@ class History {
     this.log = this.#open(false)
   }
 
-  /** Executes one random step. @returns its description. */
+  /** Executes one random step and returns its description. */
   async step(): Promise<string> {
     const choice = this.random.below(100)
     if (choice < 30) return this.#append({ producerId: -1 })
     if (choice < 42) return this.#append({ producerId: IDEMPOTENT_PRODUCER })
-    if (choice < 58) return this.#append({ producerId: this.#appendTransactional() })
-    if (choice < 68) return this.#end(this.#appendTransactional(), this.random.below(2) === 0)
+    if (choice < 58) return this.#append({ producerId: this.#randomTransactionalProducer() })
+    if (choice < 68)
+      return this.#endTransaction(this.#randomTransactionalProducer(), this.random.below(2) === 0)
     if (choice < 74) return this.#wait()
     if (choice < 84) return this.#compact()
     if (choice < 87) return this.#flush()
@@ -90,7 +91,7 @@ class History {
     return log
   }
 
-  #appendTransactional(): number {
+  #randomTransactionalProducer(): number {
     return TRANSACTIONAL_PRODUCERS[this.random.below(TRANSACTIONAL_PRODUCERS.length)] ?? 1
   }
 
@@ -141,7 +142,7 @@ class History {
     return last === undefined ? 0 : last.baseSequence + last.records.length
   }
 
-  #end(producerId: number, isCommit: boolean): string {
+  #endTransaction(producerId: number, isCommit: boolean): string {
     const timestampMs = this.clock.nowMs()
     const bytes = encodeMarkerBatch({
       producerId,

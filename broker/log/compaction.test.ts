@@ -44,7 +44,7 @@ describe('PartitionLog.compaction', () => {
     expect(log.compaction.cleanedOffset).toBe(5)
   })
 
-  it('does not change the active segment, and does not change a log that is not compacted', async () => {
+  it('leaves the active segment and logs with cleanup.policy=delete unchanged', async () => {
     const { log } = openCompacted()
     put(log, [
       ['a', '1'],
@@ -79,7 +79,7 @@ describe('PartitionLog.compaction', () => {
     expect(names.filter((name) => name.endsWith('.log'))).toHaveLength(log.segmentCount)
   })
 
-  it('removes records without a key that were written before the topic was compacted', async () => {
+  it('removes records without a key that were written before compaction was enabled', async () => {
     const { log } = openTestLog({ config: { segmentBytes: 300 } })
     append(log, ['old'])
     log.applyConfig({ ...log.config, ...COMPACTED })
@@ -133,7 +133,7 @@ describe('PartitionLog.compaction', () => {
     })
   })
 
-  it('keeps the LogAppendTime of a batch, and otherwise the latest timestamp of the retained records', async () => {
+  it('finds only the timestamps of retained records', async () => {
     const { log } = openCompacted()
     put(log, [['a', '1']], { timestampMs: T0 + 50 })
     put(log, [['b', '1']], { timestampMs: T0 + 20 })
@@ -399,8 +399,8 @@ describe('compaction of transactions', () => {
 
   it('does not reopen a transaction whose marker was removed, even when an older snapshot is loaded', async () => {
     const { log, disk } = openCompacted({ deleteRetentionMs: 0 })
-    // The full segments between the transaction and its marker are not merged, so their producer snapshots
-    // remain.
+    // The segments between the transaction and its marker are too full to be merged, so their producer snapshots
+    // survive.
     put(log, [['a', 'bad']], inTransaction(1, 0))
     put(log, [['k0', 'x'.repeat(100)]])
     put(log, [['k1', 'x'.repeat(220)]])

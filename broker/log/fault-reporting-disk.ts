@@ -1,8 +1,7 @@
 /**
  * Reports disk faults to the owner of a log directory. It passes every call to the wrapped disk. It reports
  * IO and DENIED errors and rethrows them. A full disk, or an error such as NOT_FOUND, is usually not a fault
- * of the directory, so it is not reported here. If such an error is a fault of the directory, `LogManager` or
- * `LogDirectories` reports it.
+ * of the directory, so it is not reported here. `LogManager` and `LogDirectories` handle the cases in which it is.
  */
 import { type Disk, DiskError, type DiskFile } from '../base/disk.ts'
 
@@ -34,7 +33,7 @@ export function createFaultReportingDisk(disk: Disk, onFault: (error: DiskError)
   }
 }
 
-/** If the file was closed during the call, the error is not a disk fault. */
+/** Reports the errors of one file. Errors after `close`, for example of a pending sync, are not disk faults. */
 class WatchedFile implements DiskFile {
   readonly path: string
   readonly #file: DiskFile

@@ -2,12 +2,12 @@ import { assert } from '../base/assert.ts'
 import type { Disk, DiskFile } from '../base/disk.ts'
 
 /** Maximum number of open files per broker, for all partitions together. */
-export const DEFAULT_FILE_HANDLES = 256
+export const DEFAULT_MAX_OPEN_FILES = 256
 
 /**
- * The open files of a broker's logs. When the limit is reached, the least recently used file is closed, so
- * thousands of segments need only a few file handles. Callers must request the handle before every operation
- * and must not keep it.
+ * An LRU cache of the open files of a broker's logs. When the limit is reached, the least recently used file is closed,
+ * so thousands of segments need only a few file handles. Callers must request the handle before every operation and
+ * must not keep it.
  */
 export class FileHandles {
   readonly #disk: Disk
@@ -15,7 +15,7 @@ export class FileHandles {
   readonly #openFiles = new Map<string, DiskFile>()
   #latest: DiskFile | null = null
 
-  constructor(disk: Disk, capacity = DEFAULT_FILE_HANDLES) {
+  constructor(disk: Disk, capacity = DEFAULT_MAX_OPEN_FILES) {
     assert(capacity >= 1, 'at least one file may be open')
     this.#disk = disk
     this.#capacity = capacity
@@ -34,7 +34,7 @@ export class FileHandles {
     const openFile = this.#openFiles.get(path)
     if (openFile === undefined && this.#openFiles.size >= this.#capacity) this.#closeOldest()
     const file = openFile ?? this.#disk.open(path, { create: true })
-    // Deletes and inserts the entry, because a map keeps the insertion order.
+    // Re-insert the entry to mark it as most recently used.
     this.#openFiles.delete(path)
     this.#openFiles.set(path, file)
     this.#latest = file

@@ -13,7 +13,7 @@ const REMOVAL_PAUSE_MS = 2
 
 /**
  * Deletes the files of one log. Large files are truncated step by step before they are deleted. If the broker
- * stops before all files are deleted, the next start deletes the other files.
+ * stops before all files are deleted, the remaining files are deleted at the next startup.
  */
 export class FileRemovals {
   readonly #disk: Disk
@@ -54,7 +54,10 @@ export class FileRemovals {
       }
     } catch (error) {
       if (!(error instanceof DiskError)) throw error
-      this.#logger.warn('deleted segment not removed', { path: error.path, reason: error.message })
+      this.#logger.warn('failed to remove the files of a deleted segment', {
+        path: error.path,
+        reason: error.message,
+      })
     }
   }
 

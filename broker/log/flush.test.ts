@@ -5,14 +5,14 @@ import { append, openTestLog, readAll } from '../testing/log-fixture.ts'
 const SYNCED = { flushMessages: 1, segmentBytes: 400 }
 
 describe('flush.messages', () => {
-  it('syncs an append before it is acknowledged, so a power failure does not remove the append', async () => {
+  it('syncs an append before it is acknowledged, so that it survives a power failure', async () => {
     for (let seed = 0; seed < 40; seed += 1) {
       const { log, disk } = openTestLog({ config: SYNCED })
       for (let index = 0; index < 12; index += 1) {
         append(log, [`value-${index}`])
-        expect(log.acknowledgeableEnd).toBeLessThanOrEqual(index)
+        expect(log.acknowledgeableEndOffset).toBeLessThanOrEqual(index)
         while (log.isSyncDue) await log.flush()
-        expect(log.acknowledgeableEnd).toBe(index + 1)
+        expect(log.acknowledgeableEndOffset).toBe(index + 1)
       }
       const { log: reopened } = openTestLog({
         disk: disk.afterPowerLoss(new SeededRandom(seed)),
@@ -25,11 +25,11 @@ describe('flush.messages', () => {
   it('does not sync before the configured number of records is appended', async () => {
     const { log } = openTestLog({ config: { flushMessages: 3 } })
     append(log, ['a', 'b'])
-    expect([log.isSyncDue, log.acknowledgeableEnd]).toEqual([false, 2])
+    expect([log.isSyncDue, log.acknowledgeableEndOffset]).toEqual([false, 2])
     append(log, ['c'])
-    expect([log.isSyncDue, log.acknowledgeableEnd]).toEqual([true, 0])
+    expect([log.isSyncDue, log.acknowledgeableEndOffset]).toEqual([true, 0])
     await log.flush()
-    expect([log.isSyncDue, log.acknowledgeableEnd]).toEqual([false, 3])
+    expect([log.isSyncDue, log.acknowledgeableEndOffset]).toEqual([false, 3])
   })
 
   it('shares one sync among all waiting callers', async () => {

@@ -14,7 +14,7 @@ function removals() {
 }
 
 describe('FolderRemovals', () => {
-  it('removes folders in small groups after the delay', () => {
+  it('removes folders in time slices after the delay', () => {
     const { clock, removedPaths, folders } = removals()
     for (let index = 0; index < 20; index += 1) folders.removeAfter(1_000, `/${index}`)
     clock.advance(999)

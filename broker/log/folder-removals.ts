@@ -2,7 +2,7 @@ import { runInSlices } from '../base/background-work.ts'
 import type { CancelTimer, Clock } from '../base/clock.ts'
 
 /**
- * Removes the folders of deleted partitions. Works in small groups, because thousands of folders can be due at
+ * Removes the folders of deleted partitions. Works in short time slices, because thousands of folders can be due at
  * the same time.
  */
 export class FolderRemovals {
@@ -35,7 +35,7 @@ export class FolderRemovals {
     for (const path of paths) this.#remove(path)
   }
 
-  /** Cancels all removals. The next start removes the folders. */
+  /** Cancels all removals. The folders are removed at the next startup. */
   close(): void {
     this.#cancelWork()
     for (const cancel of this.#timers.values()) cancel()

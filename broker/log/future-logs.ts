@@ -56,8 +56,8 @@ export class FutureLogs {
   }
 
   /**
-   * Opens the future log of a partition. Creates the log if it does not exist; otherwise, the caller can
-   * continue an interrupted copy.
+   * Opens the future log of a partition. Creates the log if it does not exist. An existing log is reused, so that an
+   * interrupted copy can resume.
    * @throws KafkaError KAFKA_STORAGE_ERROR.
    */
   open(request: {

@@ -4,7 +4,7 @@ import type { Segment } from './segment.ts'
 
 /**
  * Group commit: only one sync runs at a time. All callers that arrive during a sync wait for the same next
- * sync. This sync includes all records that were appended before it starts.
+ * sync. That next sync covers all records that were appended before it starts.
  */
 export class GroupFlush {
   readonly #sync: () => Promise<void>
@@ -34,7 +34,7 @@ export class GroupFlush {
     try {
       await currentSync
     } catch {
-      // The callers of this sync receive the error. The next caller starts another sync.
+      // The callers of the failed sync receive its error. The queued callers still get their own sync.
     }
     this.#nextSync = null
     return this.flush()
@@ -62,7 +62,7 @@ export async function syncSegments(disk: Disk, segments: readonly Segment[]): Pr
   }
 }
 
-/** Syncs a file with a separate handle. The shared handle may be closed during the sync. */
+/** Syncs a file through its own handle, because `FileHandles` might close the cached handle during the sync. */
 export async function syncFile(disk: Disk, path: string): Promise<void> {
   const file = disk.open(path, { create: false })
   try {

@@ -105,8 +105,7 @@ export class IndexFile {
     if (this.#isLoaded) return
     const file = this.#handles.get(this.path)
     const fileBytes = file.sizeBytes()
-    // Kafka preallocates index files and trims them on a clean close. An incomplete last entry is ignored;
-    // recovery rebuilds the index.
+    // Ignore an incomplete last entry, which a crash can leave behind. Recovery rebuilds the index.
     const usableBytes = fileBytes - (fileBytes % this.entryBytes)
     const bytes = Buffer.alloc(usableBytes)
     const readBytes = file.read(bytes, 0)

@@ -1,7 +1,7 @@
 import { assert } from '../base/assert.ts'
 
 /**
- * 128-bit digests of record keys: SipHash-1-3 with a random secret for each pass, so that clients cannot
+ * 128-bit digests of record keys: SipHash-1-3 with a random secret for each compaction pass, so that clients cannot
  * choose keys with the same digest. Kafka uses MD5 instead. The code is plain JavaScript, because a native
  * call takes five times as long for short keys.
  */
@@ -15,7 +15,7 @@ const TWO_32 = 0x1_0000_0000
 
 /** Calculates digests of record keys with one secret. */
 export class KeyDigest {
-  /** The last digest. */
+  /** The result of the last `compute` call. */
   readonly words = new Int32Array(DIGEST_WORDS)
   readonly #seed: Int32Array
 

@@ -81,7 +81,7 @@ describe('LeaderEpochs', () => {
     expect(pairs(epochs)).toEqual([[2, 30]])
   })
 
-  it('keeps the epochs after a restart, and when the checkpoint file cannot be written', () => {
+  it('keeps epochs in memory if the checkpoint write fails, and persists them with the next write', () => {
     const disk = new MemoryDisk()
     const epochs = epochsOf([[1, 0]], disk)
     disk.freeBytes = 0

@@ -66,7 +66,7 @@ export class LeaderEpochs {
    */
   assign(epoch: number, startOffset: number): void {
     if (epoch < 0 || epoch <= this.latestEpoch) return
-    // Removes epochs without records, which begin at the same offset as the next epoch.
+    // Drop earlier epochs that have no records, that is, those that start at or after the new epoch's offset.
     this.#entries = this.#entries.filter((entry) => entry.startOffset < startOffset)
     this.#entries.push({ epoch, startOffset })
     if (this.#entries.length > MAX_LEADER_EPOCHS) this.#entries.shift()
@@ -85,7 +85,7 @@ export class LeaderEpochs {
     const nextEntry = this.#entries[higherIndex]
     if (nextEntry === undefined) return UNKNOWN
     const floor = this.#entries[higherIndex - 1]
-    // All entries are later than the requested epoch, so this epoch ends where the first entry begins.
+    // If all entries are later than the requested epoch (`floor` is undefined), it ends where the first entry begins.
     return { leaderEpoch: floor?.epoch ?? epoch, endOffset: nextEntry.startOffset }
   }
 

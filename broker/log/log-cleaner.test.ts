@@ -192,7 +192,8 @@ describe('LogCleaner', () => {
     await cleaning
     expect(broker.linesOf('compacted')).toEqual(['orders-0'])
     expect(sliceTicks.length).toBeGreaterThan(10)
-    // The pass reads the clock twice when it continues, and up to four times before its next pause.
+    // Between two pauses, the pass reads the clock at most six times: twice when it resumes, and four times while it
+    // works.
     for (let index = 1; index < 10; index += 1) {
       expect((sliceTicks[index] ?? 0) - (sliceTicks[index - 1] ?? 0)).toBeLessThanOrEqual(6)
     }

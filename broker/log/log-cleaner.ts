@@ -18,7 +18,7 @@ export const CLEANER_SLICE_MS = 4
 export const CLEANER_PAUSE_MS = 2
 
 /**
- * Settings of a broker's log cleaner. The defaults are the defaults of Kafka, except for the memory limit.
+ * Settings of a broker's log cleaner. The defaults match Kafka's, except for the memory limit.
  */
 export interface LogCleanerSettings {
   /** log.cleaner.enable */
@@ -88,8 +88,8 @@ export class LogCleaner {
   }
 
   /**
-   * Compacts all logs that are due. Returns immediately when the cleaner is already running. Errors of a log
-   * are logged and do not reject the promise.
+   * Compacts all logs that are due. Returns immediately when the cleaner is already running. If compacting a log fails,
+   * the error is reported to the logger and does not reject the promise.
    */
   async run(): Promise<void> {
     if (this.#isRunning) return
@@ -118,7 +118,7 @@ export class LogCleaner {
     }
   }
 
-  /** Finds the log with the highest dirty ratio. Checks the logs in small groups, because there may be thousands. */
+  /** Finds the log with the highest dirty ratio. Works in time slices, because there may be thousands. */
   #findDirtiestLog(finishedLogs: ReadonlySet<PartitionLog>): Promise<Candidate | null> {
     const { clock } = this.#options
     const nowMs = clock.nowMs()
@@ -180,11 +180,14 @@ export class LogCleaner {
     }
   }
 
-  /** A corrupt log stays corrupt. Other errors, for example a full disk, may disappear before the next run. */
+  /**
+   * Marks a corrupt log as uncleanable. Other errors, for example a full disk, can be temporary, so the next run
+   * retries.
+   */
   #logFailure(log: PartitionLog, error: unknown): void {
     const fields = { log: nameOf(log), reason: describeError(error) }
-    const isFailure = error instanceof KafkaError && error.errorName === 'KAFKA_STORAGE_ERROR'
-    if (error instanceof DiskError || isFailure) {
+    const isStorageError = error instanceof KafkaError && error.errorName === 'KAFKA_STORAGE_ERROR'
+    if (error instanceof DiskError || isStorageError) {
       this.#options.logger.warn('compaction failed and will be retried', fields)
       return
     }
@@ -225,8 +228,8 @@ class CleanerThrottle implements CompactionThrottle {
 
   mustPause(): boolean {
     this.#nowMs = this.#clock.monotonicMs()
-    const isLong = this.#nowMs - this.#startedMs >= CLEANER_SLICE_MS
-    return isLong || this.#allowedAtMs - this.#nowMs >= CLEANER_PAUSE_MS
+    const isSliceUsedUp = this.#nowMs - this.#startedMs >= CLEANER_SLICE_MS
+    return isSliceUsedUp || this.#allowedAtMs - this.#nowMs >= CLEANER_PAUSE_MS
   }
 
   async pause(): Promise<void> {

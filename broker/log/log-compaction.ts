@@ -89,7 +89,7 @@ export class LogCompaction {
       run.work = compactLog(this.#owner, plan, { ...options, config: this.#owner.state().config })
       return await this.#runSteps(run, run.work, options.throttle)
     } catch (error) {
-      // The pass was interrupted and its files were deleted, so the error of the sync has no effect.
+      // If the pass was interrupted, its files are already deleted, so a failed sync no longer matters.
       if (this.#run !== run) return null
       run.work?.return(EMPTY_RESULT)
       throw error
@@ -99,13 +99,12 @@ export class LogCompaction {
   }
 
   /**
-   * Stops the running pass and deletes its unfinished files. Files that cannot be deleted are deleted by the
-   * next start.
+   * Stops the running pass and deletes its unfinished files. If that fails, the files are deleted at the next startup.
    */
   interrupt(): void {
     const run = this.#run
     this.#run = null
-    // The running pass itself has called this method after an error, and is already ending.
+    // Re-entrant call: the pass itself has called this method after an error, and cleans up on its own.
     if (this.#isStepping) return
     try {
       run?.work?.return(EMPTY_RESULT)
@@ -122,8 +121,8 @@ export class LogCompaction {
   }
 
   /**
-   * A record replaces earlier records only after the record and its transaction marker are synced. Otherwise, a
-   * power failure could delete both the old and the new record.
+   * Syncs the log before planning. A record may supersede earlier records only after it and its transaction marker are
+   * on disk. Otherwise, a power failure could delete both the old and the new record.
    */
   async #syncAndPlan(run: CompactionRun, nowMs: number): Promise<CompactionPlan<Segment> | null> {
     if (this.plan(nowMs) === null) return null

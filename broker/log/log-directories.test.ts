@@ -206,7 +206,7 @@ describe('LogDirectories', () => {
     expect(reopened.open(request).logEndOffset).toBe(4)
   })
 
-  it('keeps the complete log in one directory after a crash at any step of a replica move', () => {
+  it('keeps the complete log in exactly one directory after a crash at any step of a replica move', () => {
     let hasEnded = false
     for (let steps = 0; !hasEnded; steps += 1) {
       const { disk, logs, current, target } = createLogWithCopy()
@@ -221,13 +221,13 @@ describe('LogDirectories', () => {
       const log = reopened.open(request)
       expect(log.logEndOffset, `after ${steps} changes`).toBe(3)
       expect(
-        reopened.online.filter(({ manager }) => manager.findOwner('t', 0, TOPIC_ID) !== 'none').length,
+        reopened.online.filter(({ manager }) => manager.compareTopicId('t', 0, TOPIC_ID) !== 'none').length,
       ).toBe(1)
       expect(steps).toBeLessThan(50)
     }
   })
 
-  it('keeps the synced records in one directory after a power failure at any step of a replica move', async () => {
+  it('keeps the synced records after a power failure at any step of a replica move', async () => {
     let hasEnded = false
     for (let steps = 0; !hasEnded; steps += 1) {
       const { disk, logs, current, target } = createLogWithCopy()
@@ -259,7 +259,7 @@ describe('LogDirectories', () => {
     expect(reopened.directoryOf(log)?.path).toBe('/a')
   })
 
-  it('lists copies whose original replica does not exist, so that they can be deleted', () => {
+  it('lists future replicas whose current replica no longer exists, so that they can be deleted', () => {
     const { disk, logs, target } = createLogWithCopy()
     logs.at('/a').manager.delete('t', 0)
     expect(target.manager.storedPartitions()).toEqual([])

@@ -1,7 +1,7 @@
 /**
  * All log directories of one broker, with one `LogManager` for each directory. This class finds the directory
  * of a partition, selects a directory for new partitions, and takes a directory offline when its disk fails.
- * Only a restart opens that directory again. Source: KIP-112, KIP-113, KIP-858.
+ * The directory then stays offline until the broker restarts. Source: KIP-112, KIP-113, KIP-858.
  *
  * Invariants: Each partition has one log, in one online directory. The broker does not use a directory that
  * has failed.
@@ -25,13 +25,13 @@ import { describeDiskError } from './storage-error.ts'
 /** Maximum number of log directories of one broker. */
 export const MAX_LOG_DIRECTORIES = 8
 
-/** Maximum number of partitions for which a directory is requested before the partition exists on this broker. */
+/** Maximum number of stored AlterReplicaLogDirs requests for partitions that this broker does not host yet. */
 const MAX_REQUESTED_DIRECTORIES = 10_000
 
-/** Free bytes that another directory must have before the broker takes a directory with a full disk offline. */
+/** The broker takes a full directory offline only if another directory has at least this much free space. */
 const MIN_FREE_BYTES = 16 * MIB
 
-/** A log directory that was checked at the start. */
+/** A log directory and the result of its check at startup. */
 export interface FoundDirectory {
   readonly path: string
   /** The directory id, or null if it cannot be read. */
@@ -164,16 +164,16 @@ export class LogDirectories {
         ? []
         : this.online.map((directory) => ({
             directory,
-            owner: directory.manager.findOwner(topic, partition, topicId),
+            idMatch: directory.manager.compareTopicId(topic, partition, topicId),
           }))
     const current =
-      folders.find(({ owner }) => owner === 'same')?.directory ??
-      folders.find(({ owner }) => owner === 'unknown')?.directory
+      folders.find(({ idMatch }) => idMatch === 'same')?.directory ??
+      folders.find(({ idMatch }) => idMatch === 'unknown')?.directory
     const requestedDirectory = this.online.find(({ path }) => path === this.#requestedDirectories.get(name))
     this.#requestedDirectories.delete(name)
     const { manager } = current ?? requestedDirectory ?? assignedDirectory ?? this.#findLeastUsed()
-    for (const { directory, owner } of folders) {
-      if (directory.manager !== manager && owner !== 'none') directory.manager.delete(topic, partition)
+    for (const { directory, idMatch } of folders) {
+      if (directory.manager !== manager && idMatch !== 'none') directory.manager.delete(topic, partition)
     }
     return manager.open({ topic, partition, topicId, config })
   }
@@ -192,9 +192,9 @@ export class LogDirectories {
   }
 
   /**
-   * Takes a directory with a full disk offline, so that other brokers lead its partitions. The directory
-   * stays online if no other online directory has enough space. Otherwise, the broker could lose all
-   * directories. The directory can be used again as soon as the disk has space.
+   * Takes a directory with a full disk offline, so that other brokers lead its partitions. If no other online directory
+   * has enough space, the full one stays online, so that the broker does not lose all its directories. Writes to it
+   * then succeed again as soon as space is freed.
    */
   failFullDirectory(log: PartitionLog, error: DiskError): void {
     assert(error.code === 'DISK_FULL', 'the disk is full')
@@ -228,7 +228,7 @@ export class LogDirectories {
     if (this.#requestedDirectories.size >= MAX_REQUESTED_DIRECTORIES) {
       throw new KafkaError(
         'REPLICA_NOT_AVAILABLE',
-        'Too many partitions without a replica have a requested log directory',
+        'Too many log directory requests for partitions that this broker does not host',
       )
     }
     this.#requestedDirectories.set(nameOf(request), request.path)
@@ -245,7 +245,8 @@ export class LogDirectories {
 
   /**
    * Replaces the log `current` with the complete copy in `target`. `current` is closed and its folder is
-   * deleted later. After a crash at any step, the copy with the higher move count is valid.
+   * deleted later. Each move increments a counter in the replica's folder (the move count). If a crash leaves both
+   * copies, the one with the higher count wins.
    * @throws KafkaError KAFKA_STORAGE_ERROR; the broker then continues to use `current`.
    */
   replaceWithCopy(
@@ -261,7 +262,8 @@ export class LogDirectories {
     try {
       log = target.manager.useFutureReplica(current, { moveCount, syncedTo: target.syncedTo })
     } catch (error) {
-      // The broker continues to append to `current`. The next start must use `current` and not the copy.
+      // The broker continues to append to `current`. Give it the higher move count, so that it wins over the copy at
+      // the next startup.
       source.manager.writeMoveCount(current, moveCount + 1)
       throw error
     }
@@ -301,7 +303,7 @@ export class LogDirectories {
     return directory
   }
 
-  /** Takes the directory offline. Calls `onFailed` later, when the callers of this method have finished. */
+  /** Takes the directory offline. Calls `onFailed` from a timer, after the failed operation has returned. */
   #fail(directory: LogDirectory, error: DiskError): void {
     const { manager, path, directoryId } = directory
     if (manager === null) return
@@ -318,7 +320,9 @@ export class LogDirectories {
     })
   }
 
-  /** Returns true if the id belongs to a failed directory, or if the id of a failed directory is unknown. */
+  /**
+   * Returns true if the id belongs to a failed directory, or might, because a failed directory's id could not be read.
+   */
   #mayHaveFailed(directoryId: Uuid): boolean {
     if (this.#directories.every((directory) => directory.manager !== null)) return false
     if (directoryId === ZERO_UUID) return false
@@ -336,7 +340,9 @@ export class LogDirectories {
     return leastUsed
   }
 
-  /** After a crash during a move, a partition can exist in two directories. */
+  /**
+   * After a crash during a move, a partition can exist in two directories. Deletes the copy with the lower move count.
+   */
   #deleteOutdatedCopies(): void {
     if (this.online.length === 1) return
     const replicasByKey = new Map<
@@ -375,7 +381,7 @@ export class LogDirectories {
   }
 }
 
-/** Returns true if the directory has space for at least the active segment, or if the free space is unknown. */
+/** Returns true if the directory has at least `MIN_FREE_BYTES` free. Returns false if the free space cannot be read. */
 function hasSpace({ manager }: { readonly manager: LogManager }): boolean {
   try {
     return manager.space().usableBytes >= MIN_FREE_BYTES

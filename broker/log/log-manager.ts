@@ -70,10 +70,7 @@ export interface LogManagerOptions {
   readonly runtime: LogRuntime & Pick<Runtime, 'random'>
   readonly logger: Logger
   readonly settings?: Partial<LogManagerSettings>
-  /**
-   * Called when the directory was deleted, or when its checkpoints cannot be written. It can be called many
-   * times.
-   */
+  /** Called when the directory was deleted, or when its checkpoints cannot be written. It can be called many times. */
   readonly onFault?: (error: DiskError) => void
 }
 
@@ -87,7 +84,7 @@ export interface StoredPartition {
 
 /** Suffix of a partition folder that will be deleted. */
 const DELETE_SUFFIX = '-delete'
-/** File with the move count, in the folder of a replica that was moved from another log directory. */
+/** Stores how many times a replica was moved between log directories (its move count). */
 const MOVE_COUNT_FILE = 'move-count'
 /** Long names are truncated, so that the name with the suffix does not exceed the limit of the file system. */
 const MAX_DELETED_NAME_CHARACTERS = 200
@@ -113,17 +110,14 @@ export class LogManager {
   readonly #writtenCheckpoints = new Map<string, string>()
   readonly #timers = new Set<CancelTimer>()
   readonly #removals: FolderRemovals
-  #isRetaining = false
+  #isRetentionRunning = false
   #cancelRetention: CancelTimer = () => {}
   /** Whether log start offsets have changed since the last checkpoint. */
   #hasNewStartOffsets = false
-  #isInRetention = false
+  #defersStartOffsetCheckpoint = false
   #isClosed = false
 
-  /**
-   * Opens a log directory. Does not open the logs.
-   * @throws KafkaError KAFKA_STORAGE_ERROR.
-   */
+  /** Opens a log directory. Does not open the logs. @throws KafkaError KAFKA_STORAGE_ERROR. */
   static open(options: LogManagerOptions): LogManager {
     return wrapDiskErrors(`Opening the log directory ${options.directory}`, () => new LogManager(options))
   }
@@ -169,7 +163,7 @@ export class LogManager {
     const runEvery = (intervalMs: number, task: () => void) => this.#timers.add(clock.every(intervalMs, task))
     runEvery(this.#settings.retentionCheckIntervalMs, () => this.runRetention())
     this.cleaner.start()
-    runEvery(this.#settings.flushCheckIntervalMs, () => this.#flushDue())
+    runEvery(this.#settings.flushCheckIntervalMs, () => this.#flushDueLogs())
     runEvery(this.#settings.checkpointIntervalMs, () =>
       this.#logErrors('checkpoint', () => this.checkpoint()),
     )
@@ -198,12 +192,12 @@ export class LogManager {
   }
 
   /**
-   * Compares the folder of a partition in this directory with a topic id. Returns `none` if there is no
-   * folder, `same` if the topic ids are equal, `other` if another topic had the same name, and `unknown` if a
-   * power failure deleted the topic id.
+   * Compares the topic id stored in a partition's folder with `topicId`. Returns `none` if there is no
+   * folder, `same` if the topic ids are equal, `other` if the folder belongs to another topic with the same name, and
+   * `unknown` if the stored id was lost in a power failure.
    * @throws KafkaError KAFKA_STORAGE_ERROR.
    */
-  findOwner(topic: string, partition: number, topicId: string): 'same' | 'other' | 'unknown' | 'none' {
+  compareTopicId(topic: string, partition: number, topicId: string): 'same' | 'other' | 'unknown' | 'none' {
     const { disk } = this.#runtime
     const folder = disk.join(this.directory, partitionDirectoryName(topic, partition))
     return wrapDiskErrors('Searching for a partition', () => {
@@ -252,8 +246,8 @@ export class LogManager {
 
   /**
    * Replaces the replica with its future replica: renames the folder and writes the new move count.
-   * @throws KafkaError KAFKA_STORAGE_ERROR. After an error, the next start uses the copy with the higher move
-   * count.
+   * @throws KafkaError KAFKA_STORAGE_ERROR. After an error, the copy with the higher move count wins at the next
+   * startup.
    */
   useFutureReplica(
     current: PartitionLog,
@@ -290,7 +284,7 @@ export class LogManager {
   }
 
   /**
-   * Writes the move count. At the next start, the copy with the highest count is valid.
+   * Writes the move count. At the next startup, the copy with the highest count wins.
    * @throws KafkaError KAFKA_STORAGE_ERROR.
    */
   writeMoveCount(log: PartitionLog, moveCount: number): void {
@@ -319,7 +313,7 @@ export class LogManager {
       isStrict: this.#settings.isStrict,
       onLogStartOffsetMoved: () => {
         this.#hasNewStartOffsets = true
-        if (!this.#isInRetention) this.#writeNewStartOffsets()
+        if (!this.#defersStartOffsetCheckpoint) this.#writeNewStartOffsets()
       },
     })
     this.#logs.set(name, log)
@@ -336,25 +330,27 @@ export class LogManager {
     const log = this.#logs.get(name)
     log?.closeWithoutWriting()
     this.#logs.delete(name)
-    this.#forget(name)
+    this.#removeCheckpointEntries(name)
     const delayMs = log?.config.fileDeleteDelayMs ?? 0
     wrapDiskErrors(`Deleting ${name}`, () => this.#scheduleDeletion(name, delayMs))
   }
 
-  /** Applies retention to every log and removes expired producers. Logs errors. The next run tries again. */
+  /**
+   * Applies retention to every log and removes expired producers. Errors are only logged, because the next run retries.
+   */
   runRetention(): void {
-    if (this.#isRetaining) return
-    this.#isRetaining = true
+    if (this.#isRetentionRunning) return
+    this.#isRetentionRunning = true
     const logs = this.#logs.values()
     this.#cancelRetention = runInSlices(this.#runtime.clock, () => {
       const { value: log } = logs.next()
       if (log === undefined) {
-        this.#isRetaining = false
+        this.#isRetentionRunning = false
         this.#writeNewStartOffsets()
         return false
       }
       // Retention would interrupt a running compaction pass, so the cleaner applies retention after the pass.
-      if (!log.compaction.isRunning) this.#retain(log)
+      if (!log.compaction.isRunning) this.#applyRetention(log)
       return true
     })
   }
@@ -427,16 +423,16 @@ export class LogManager {
     this.#handles.closeAll()
   }
 
-  #retain(log: PartitionLog): void {
+  #applyRetention(log: PartitionLog): void {
     const nowMs = this.#runtime.clock.nowMs()
-    this.#isInRetention = true
+    this.#defersStartOffsetCheckpoint = true
     this.#logErrors('retention', () => {
       const count = log.applyRetention(nowMs)
       if (count > 0) this.#logger.info('retention deleted segments', { log: nameOf(log), count })
       log.expireProducers(nowMs, this.#settings.producerIdExpirationMs)
     })
-    this.#isInRetention = false
-    if (!this.#isRetaining) this.#writeNewStartOffsets()
+    this.#defersStartOffsetCheckpoint = false
+    if (!this.#isRetentionRunning) this.#writeNewStartOffsets()
   }
 
   #writeNewStartOffsets(): void {
@@ -448,7 +444,7 @@ export class LogManager {
   #afterCleaning(log: PartitionLog): void {
     if (this.#logs.get(nameOf(log)) !== log) return
     this.#logErrors('cleaner checkpoint', () => this.#writeCleanedOffsets())
-    this.#retain(log)
+    this.#applyRetention(log)
   }
 
   #prepareDirectory(name: string, topicId: string, config: LogConfig): void {
@@ -459,12 +455,12 @@ export class LogManager {
       if (storedId === topicId) return
       if (storedId !== null) {
         this.#logger.warn('directory belongs to another topic with the same name', { log: name, storedId })
-        this.#forget(name)
+        this.#removeCheckpointEntries(name)
         this.#scheduleDeletion(name, config.fileDeleteDelayMs)
       }
     }
     this.#accessDirectory(() => {
-      // Does not create a deleted log directory again, because the directory would be empty.
+      // Do not re-create a log directory that was deleted: an empty directory would hide the loss of its data.
       if (!disk.exists(this.directory)) throw missingDirectoryError(this.directory)
       disk.makeDirectory(directory)
     })
@@ -482,14 +478,14 @@ export class LogManager {
     this.#removals.removeAfter(delayMs, deletedPath)
   }
 
-  #forget(name: string): void {
+  #removeCheckpointEntries(name: string): void {
     this.#recoveryPoints.delete(name)
     this.#logStartOffsets.delete(name)
     this.#highWatermarks.delete(name)
     this.#cleanedOffsets.delete(name)
   }
 
-  #flushDue(): void {
+  #flushDueLogs(): void {
     const nowMs = this.#runtime.clock.nowMs()
     for (const log of this.#logs.values()) {
       if (!log.isFlushDue(nowMs)) continue
@@ -540,8 +536,8 @@ export class LogManager {
   }
 
   /**
-   * If the folder of an open partition is also missing, the path now belongs to another directory, for example
-   * to an empty mount point.
+   * Called when a checkpoint file has disappeared. Throws if the folders of all open partitions are missing too: the
+   * path then points to a different directory, for example an empty mount point.
    */
   #requireFolders(): void {
     if (this.#logs.size === 0) return
@@ -551,8 +547,8 @@ export class LogManager {
 
   /**
    * Runs an operation on the log directory itself or on its checkpoint files. Every disk error of this
-   * operation means that the directory has failed, including NOT_FOUND. There are two exceptions: a full disk,
-   * and a file with the name of a partition folder.
+   * operation means that the directory has failed, including NOT_FOUND. The exceptions are DISK_FULL, and EXISTS (a
+   * regular file has the name of a partition folder).
    */
   #accessDirectory<Value>(task: () => Value): Value {
     try {
@@ -571,10 +567,7 @@ export class LogManager {
     this.#timers.clear()
   }
 
-  /**
-   * Runs a periodic task and logs its errors, because the next run tries again. Returns true if the task
-   * succeeded.
-   */
+  /** Runs a periodic task and logs its errors, because the next run tries again. Returns true if the task succeeded. */
   #logErrors(operation: string, task: () => void): boolean {
     try {
       task()

@@ -62,7 +62,7 @@ export interface OpenLogOptions {
    * synced. Default: the log end offset.
    */
   readonly syncedTo?: number
-  /** The offsets in the checkpoints of the broker. The log corrects offsets that are outside the log. */
+  /** Offsets from the checkpoint files. The log corrects them if they are out of range. */
   readonly logStartOffset?: number
   readonly highWatermark?: number
   /** All records below this offset are compacted. */
@@ -97,7 +97,7 @@ export interface AppendResult {
   readonly isDuplicate: boolean
   readonly maxTimestampMs: Int64
   readonly sizeBytes: number
-  /** The size of the records that were decompressed for validation, and of the batches that were converted. */
+  /** Temporary memory that the append used: records decompressed for validation, plus recompressed batches. */
   readonly temporaryBytes: number
 }
 
@@ -118,7 +118,7 @@ export interface ReadOptions {
 
 /** The batches that were read. As in Kafka, `maxBytes` can cut off the last batch. */
 export interface ReadResult {
-  /** The memory from `allocate`, or memory of the log that never changes. */
+  /** The buffer from `allocate`, or an immutable buffer that the log owns. */
   readonly records: Buffer
   /**
    * Base offset of the first batch in `records`, or -1 if `records` is empty. It can be above the requested

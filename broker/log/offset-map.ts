@@ -29,7 +29,7 @@ export class OffsetMap {
 
   constructor(options: {
     readonly memoryBytes: number
-    /** Maximum number of keys. It prevents the map from allocating more memory than necessary. */
+    /** Upper bound on the number of keys, so that a small log does not allocate all of `memoryBytes`. */
     readonly keyCount: number
     readonly seed: Uint8Array
   }) {

@@ -45,11 +45,11 @@ describe('PartitionLog.appendAsLeader', () => {
     expect(log.logEndOffset).toBe(4)
     const header = readBatchHeader(readAt(log, 0).records, 0)
     expect(header.partitionLeaderEpoch).toBe(4)
-    // One write for both batches, and one write for the leader epoch checkpoint.
+    // One write for each of the two batches, and one for the leader epoch checkpoint.
     expect(disk.writeCount - writesBefore).toBe(3)
   })
 
-  it('stores the time of the broker and a valid checksum for LogAppendTime', () => {
+  it('stores the broker time and a valid checksum for LogAppendTime', () => {
     const { log, clock } = openTestLog({ config: { messageTimestampType: 'LogAppendTime' } })
     clock.advance(5_000)
     expect(append(log, ['a', 'b'], { timestampMs: 7 }).logAppendTimeMs).toBe(clock.nowMs())
@@ -126,7 +126,7 @@ describe('PartitionLog.appendAsLeader', () => {
     expect(log.logEndOffset).toBe(0)
   })
 
-  it('accepts invalid records with a valid checksum, and rejects them with strict validation', () => {
+  it('rejects invalid records with a valid checksum only if strict validation is on', () => {
     const record = (offset: number) => ({ offset, timestampMs: T0, key: null, value: null })
     const invalidBatch = () => {
       const batch = encodeBatch({ records: [record(0), record(3)] })
@@ -310,19 +310,19 @@ describe('PartitionLog.findOffsetByTimestamp', () => {
       disk: disk.clone(),
       config: { segmentBytes: 2_000, indexIntervalBytes: 200 },
     }).log
-    for (const recordError of [log, reopened]) {
+    for (const searchedLog of [log, reopened]) {
       for (let index = 0; index < 200; index += 1) {
-        expect(recordError.findOffsetByTimestamp(T0 + index * 10)).toEqual({
+        expect(searchedLog.findOffsetByTimestamp(T0 + index * 10)).toEqual({
           offset: index,
           timestampMs: T0 + index * 10,
           leaderEpoch: 3,
         })
-        expect(recordError.findOffsetByTimestamp(T0 + index * 10 - 5)?.offset).toBe(index)
+        expect(searchedLog.findOffsetByTimestamp(T0 + index * 10 - 5)?.offset).toBe(index)
       }
-      expect(recordError.findOffsetByTimestamp(T0 + 1991)).toBeNull()
-      expect(recordError.findOffsetByTimestamp(0)?.offset).toBe(0)
-      expect(recordError.findOffsetByTimestamp(T0 + 1000, 100)).toBeNull()
-      expect(recordError.findMaxTimestamp()).toEqual({ offset: 199, timestampMs: T0 + 1990, leaderEpoch: 3 })
+      expect(searchedLog.findOffsetByTimestamp(T0 + 1991)).toBeNull()
+      expect(searchedLog.findOffsetByTimestamp(0)?.offset).toBe(0)
+      expect(searchedLog.findOffsetByTimestamp(T0 + 1000, 100)).toBeNull()
+      expect(searchedLog.findMaxTimestamp()).toEqual({ offset: 199, timestampMs: T0 + 1990, leaderEpoch: 3 })
     }
   })
 
@@ -447,7 +447,7 @@ describe('PartitionLog.applyRetention', () => {
     expect(append(log, ['next']).firstOffset).toBe(20)
   })
 
-  it('deletes old segments below the high watermark, and closes an old active segment', () => {
+  it('deletes old segments below the high watermark, and rolls an expired active segment', () => {
     const { log, clock } = openTestLog({ config: { segmentBytes: 400, retentionMs: 10_000 } })
     for (let index = 0; index < 20; index += 1)
       append(log, [`value-${index}`], { timestampMs: clock.nowMs() })

@@ -8,9 +8,9 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import type { BatchHeader } from '../wire/record-batch.ts'
 import { appendResult, duplicateResult, groupBySegment } from './append-result.ts'
 import {
+  assignBatchOffsets,
   checkFetchedBatches,
   convertForAppend,
-  placeBatches,
   validateForAppend,
 } from './batch-preparation.ts'
 import { replaceWithoutSync } from './checkpoint.ts'
@@ -129,7 +129,7 @@ export class PartitionLog {
       Math.max(options.highWatermark ?? 0, this.#logStartOffset),
       this.#logEndOffset,
     )
-    this.#producers.removeReplicatedEnds(this.#highWatermark)
+    this.#producers.removeReplicatedTransactions(this.#highWatermark)
   }
 
   get config(): LogConfig {
@@ -140,12 +140,10 @@ export class PartitionLog {
     return this.#logStartOffset
   }
 
-  /** Log end offset: the offset of the next record. */
   get logEndOffset(): number {
     return this.#logEndOffset
   }
 
-  /** The high watermark. Consumers read the records below this offset. */
   get highWatermark(): number {
     return this.#highWatermark
   }
@@ -167,7 +165,7 @@ export class PartitionLog {
     return !this.#transactions.isEmpty
   }
 
-  /** Open transactions in this partition, and transactions that the coordinator is verifying. */
+  /** The methods of the producer state that verify transactional batches and markers. */
   get producers(): Pick<ProducerStates, 'beginVerification' | 'checkVerified' | 'rejectLateMarker'> {
     return this.#producers
   }
@@ -216,7 +214,7 @@ export class PartitionLog {
     assert(offset <= this.#logEndOffset, 'the high watermark is within the log', { offset })
     if (offset <= this.#highWatermark) return false
     this.#highWatermark = offset
-    this.#producers.removeReplicatedEnds(offset)
+    this.#producers.removeReplicatedTransactions(offset)
     return true
   }
 
@@ -228,7 +226,7 @@ export class PartitionLog {
   /**
    * Appends the batches of a client or a coordinator: assigns offsets, sets the leader epoch, and writes them
    * once. The log takes ownership of `records` and changes it in place.
-   * @throws KafkaError of the validation (`InvalidRecordsError` lists the records),
+   * @throws KafkaError: a validation error (`InvalidRecordsError` lists the records),
    * OUT_OF_ORDER_SEQUENCE_NUMBER, INVALID_PRODUCER_EPOCH, RECORD_LIST_TOO_LARGE, KAFKA_STORAGE_ERROR. Nothing
    * is appended in these cases.
    */
@@ -253,7 +251,7 @@ export class PartitionLog {
     }
     const { leaderEpoch } = options
     const { bytes, headers, temporaryBytes } = convertForAppend(records, producedHeaders, preparation)
-    const placedHeaders = placeBatches(bytes, headers, { baseOffset: this.#logEndOffset, leaderEpoch })
+    const placedHeaders = assignBatchOffsets(bytes, headers, { baseOffset: this.#logEndOffset, leaderEpoch })
     this.#write(bytes, placedHeaders)
     const log = { logAppendTimeMs: isBrokerTime ? nowMs : -1, logStartOffset: this.#logStartOffset }
     return appendResult(placedHeaders, log, temporaryBytes)
@@ -335,10 +333,7 @@ export class PartitionLog {
     })
   }
 
-  /**
-   * Deletes all records. The next record gets `offset`. Used when the leader has deleted all records that the
-   * follower has.
-   */
+  /** Deletes all records; the next one gets `offset`. For a follower that is behind the leader's log start offset. */
   truncateFullyAndStartAt(offset: number): void {
     wrapDiskErrors(`Truncating ${this.#name}`, () => {
       this.compaction.interrupt()
@@ -397,7 +392,7 @@ export class PartitionLog {
     })
   }
 
-  /** Removes the producers without a batch in the last `expirationMs`. */
+  /** Removes the producers that have been idle for `expirationMs`, and returns their number. */
   expireProducers(nowMs: number, expirationMs: number): number {
     return this.#producers.expire(nowMs, expirationMs)
   }
@@ -407,15 +402,18 @@ export class PartitionLog {
   }
 
   /**
-   * Returns true if flush.messages requires a sync before the last append is acknowledged. The caller awaits
-   * `flush`, which many callers share. A sync inside the append would block the event loop.
+   * Returns true if flush.messages requires a sync before the last append is acknowledged. The caller must then await
+   * `flush`; concurrent callers share one sync. The append cannot sync by itself, because that would block the event
+   * loop.
    */
   get isSyncDue(): boolean {
     return this.#logEndOffset - this.#recoveryPoint >= this.#config.flushMessages
   }
 
-  /** The first offset that must not be acknowledged yet, because flush.messages requires a sync. */
-  get acknowledgeableEnd(): number {
+  /**
+   * Records below this offset can be acknowledged. It trails the log end offset while flush.messages requires a sync.
+   */
+  get acknowledgeableEndOffset(): number {
     return this.isSyncDue ? this.#recoveryPoint : this.#logEndOffset
   }
 
@@ -522,7 +520,7 @@ export class PartitionLog {
     })
     this.#logEndOffset = last.lastOffset + 1
     for (const header of headers) {
-      this.#track(bytes, header)
+      this.#updateProducerState(bytes, header)
       if (header.partitionLeaderEpoch > this.#epochs.latestEpoch) {
         this.#epochs.assign(header.partitionLeaderEpoch, header.baseOffset)
       }
@@ -531,17 +529,17 @@ export class PartitionLog {
   }
 
   /** Updates the producer state after a batch was written, including the transaction that the batch ends. */
-  #track(bytes: Buffer, header: BatchHeader): void {
+  #updateProducerState(bytes: Buffer, header: BatchHeader): void {
     const marker = header.isControl ? decodeMarker(bytes, header) : null
     const endedTransaction = this.#producers.apply(header, marker)
     if (endedTransaction?.isAborted !== true) return
     const lastStableOffset = this.#producers.lastStableOffsetAfter(endedTransaction)
     try {
-      this.#transactions.add(this.#store.activeBase, { ...endedTransaction, lastStableOffset })
+      this.#transactions.add(this.#store.activeBaseOffset, { ...endedTransaction, lastStableOffset })
     } catch (error) {
       if (!(error instanceof DiskError)) throw error
-      // The marker is in the log, so recovery adds the missing entry. Before that, `read_committed` consumers
-      // can receive aborted records.
+      // The marker is in the log, so recovery adds the missing entry. Until then, `read_committed` consumers might
+      // receive aborted records.
       this.#logger.error('failed to index an aborted transaction', { log: this.#name, reason: error.message })
     }
   }
@@ -549,7 +547,7 @@ export class PartitionLog {
   /** Rolls the active segment before `headers` are appended, and syncs it in the background. */
   #roll(headers: readonly BatchHeader[]): void {
     const baseOffset = this.#store.roll(headers)
-    // The indexes of a closed segment must be synced too, so the next sync begins with this segment.
+    // The indexes of a closed segment must be synced too, so move the recovery point back into this segment.
     this.#recoveryPoint = Math.min(this.#recoveryPoint, baseOffset - 1)
     try {
       this.#writeSnapshot(baseOffset)
@@ -580,19 +578,19 @@ export class PartitionLog {
     removeSnapshots(disk, this.directory, (offset) => offset > this.#logEndOffset)
     const options = { disk, directory: this.directory, producers: this.#producers, logger: this.#logger }
     restoreProducers(options, this.#store.all(), this.#logEndOffset)
-    this.#producers.removeReplicatedEnds(this.#highWatermark)
+    this.#producers.removeReplicatedTransactions(this.#highWatermark)
   }
 
   async #flushOnce(): Promise<void> {
     let target = this.#logEndOffset
-    const { activeBase } = this.#store
+    const { activeBaseOffset } = this.#store
     try {
       await this.#store.sync(this.#recoveryPoint)
     } catch (error) {
       throw toStorageError(`Syncing ${this.#name}`, error)
     }
     // If a segment was closed during the sync, its indexes are not synced. The next sync begins with this segment.
-    if (this.#store.activeBase !== activeBase) target = Math.max(0, target - 1)
+    if (this.#store.activeBaseOffset !== activeBaseOffset) target = Math.max(0, target - 1)
     // A truncation during the sync may have lowered the log end offset.
     this.#recoveryPoint = Math.max(this.#recoveryPoint, Math.min(target, this.#logEndOffset))
     this.#lastFlushMs = this.#runtime.clock.nowMs()

@@ -4,14 +4,16 @@ import { type ProducerEntry, sequenceAfter } from './producer-state.ts'
 
 /**
  * Producer snapshots in Kafka's format: version int16, CRC-32C of the following bytes, a count, and 46 bytes
- * per producer with its last batch. As in Kafka, older batches are not included. After a restart, the broker
- * detects duplicates of the last batch in the snapshot and of the batches after the snapshot.
+ * per producer with its last batch. As in Kafka, older batches are not included. So after a restart, duplicate
+ * detection covers only that last batch and the batches written after the snapshot.
  */
 
 const VERSION = 1
 const HEADER_BYTES = 2 + 4 + 4
-const CRC_AT = 2
-const CRC_COVERS_FROM = 6
+const CRC_POSITION = 2
+const ENTRY_COUNT_POSITION = 6
+/** The checksum covers all bytes after the checksum field. */
+const CRC_RANGE_START = 6
 const ENTRY_BYTES = 8 + 2 + 4 + 8 + 4 + 8 + 4 + 8
 
 /** Encodes a snapshot file. */
@@ -19,7 +21,7 @@ export function encodeProducerSnapshot(entries: Iterable<ProducerEntry>): Buffer
   const list = [...entries]
   const bytes = Buffer.alloc(HEADER_BYTES + list.length * ENTRY_BYTES)
   bytes.writeInt16BE(VERSION, 0)
-  bytes.writeInt32BE(list.length, CRC_COVERS_FROM)
+  bytes.writeInt32BE(list.length, ENTRY_COUNT_POSITION)
   for (const [index, entry] of list.entries()) {
     const position = HEADER_BYTES + index * ENTRY_BYTES
     const last = entry.batches.at(-1)
@@ -32,15 +34,15 @@ export function encodeProducerSnapshot(entries: Iterable<ProducerEntry>): Buffer
     bytes.writeInt32BE(entry.coordinatorEpoch, position + 34)
     writeInt64(bytes, position + 38, entry.currentTransactionFirstOffset)
   }
-  bytes.writeUInt32BE(crc32c(bytes, CRC_COVERS_FROM), CRC_AT)
+  bytes.writeUInt32BE(crc32c(bytes, CRC_RANGE_START), CRC_POSITION)
   return bytes
 }
 
 /** Decodes a snapshot file. Returns null when it is corrupt or has another version. */
 export function decodeProducerSnapshot(bytes: Buffer): ProducerEntry[] | null {
   if (bytes.length < HEADER_BYTES || bytes.readInt16BE(0) !== VERSION) return null
-  if (crc32c(bytes, CRC_COVERS_FROM) !== bytes.readUInt32BE(CRC_AT)) return null
-  const count = bytes.readInt32BE(CRC_COVERS_FROM)
+  if (crc32c(bytes, CRC_RANGE_START) !== bytes.readUInt32BE(CRC_POSITION)) return null
+  const count = bytes.readInt32BE(ENTRY_COUNT_POSITION)
   if (count < 0 || bytes.length !== HEADER_BYTES + count * ENTRY_BYTES) return null
   const entries: ProducerEntry[] = []
   for (let index = 0; index < count; index += 1) {

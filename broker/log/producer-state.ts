@@ -12,7 +12,7 @@ import { type UnverifiedBatch, type VerificationGuard, VerificationStates } from
  * can be rebuilt from a snapshot and the batches after it. Source: KIP-98.
  */
 
-/** Number of batches per producer in which duplicates are detected. */
+/** Number of recent batches that are kept per producer to detect duplicates. */
 export const RETAINED_BATCHES = 5
 /**
  * Maximum number of producers per partition. Above this number, the producer that was inactive for the
@@ -21,8 +21,8 @@ export const RETAINED_BATCHES = 5
 export const MAX_PRODUCERS = 100_000
 const MAX_SEQUENCE = 0x7fff_ffff
 /**
- * The highest producer epoch. It cannot increase, so a marker with this epoch has the same epoch as the
- * batches of the transaction.
+ * The highest producer epoch. It cannot be bumped, so at this epoch a marker legitimately has the same epoch as its
+ * transaction's batches.
  */
 const MAX_EPOCH = 0x7fff
 
@@ -61,7 +61,7 @@ export class ProducerStates {
   /** First offset of each open transaction by producer id, in the order in which the transactions began. */
   readonly #openTransactions = new Map<Int64, number>()
   /** Ended transactions whose marker is not below the high watermark yet. */
-  #unreplicatedEnds: EndedTransaction[] = []
+  #unreplicatedTransactions: EndedTransaction[] = []
   readonly #verifications = new VerificationStates()
 
   get size(): number {
@@ -130,8 +130,8 @@ export class ProducerStates {
   }
 
   /**
-   * Rejects a batch if its transaction is not open in this partition. Accepts the batch if the verification guard is
-   * valid, because the coordinator has then verified the transaction.
+   * Accepts a transactional batch only if its transaction is already open in this partition, or if the guard is valid,
+   * which means that the coordinator has verified the transaction.
    * @throws KafkaError INVALID_PRODUCER_EPOCH, INVALID_TXN_STATE.
    */
   checkVerified(batch: UnverifiedBatch, guard: VerificationGuard | null): void {
@@ -159,8 +159,9 @@ export class ProducerStates {
   }
 
   /**
-   * Rejects a delayed marker of an earlier transaction. Only for clients that increase the producer epoch with
-   * every transaction. The open transaction then has the same epoch as the delayed marker. Source: KIP-1228.
+   * Rejects a delayed marker of an earlier transaction. Applies only to transaction version 2, where each marker bumps
+   * the producer epoch. A marker with the same epoch as the open transaction therefore belongs to the previous one.
+   * Source: KIP-1228.
    * @throws KafkaError INVALID_PRODUCER_EPOCH.
    */
   rejectLateMarker(marker: { readonly producerId: Int64; readonly producerEpoch: number }): void {
@@ -192,7 +193,7 @@ export class ProducerStates {
   }
 
   /**
-   * The first offset of all transactions that are open or not completely replicated. Null if there are none.
+   * The lowest offset of any transaction that is open or whose marker is not replicated yet. Null if there are none.
    */
   get firstUnstableOffset(): number | null {
     let first: number | null = null
@@ -200,7 +201,8 @@ export class ProducerStates {
       first = offset
       break
     }
-    for (const { firstOffset } of this.#unreplicatedEnds) first = Math.min(first ?? firstOffset, firstOffset)
+    for (const { firstOffset } of this.#unreplicatedTransactions)
+      first = Math.min(first ?? firstOffset, firstOffset)
     return first
   }
 
@@ -214,9 +216,11 @@ export class ProducerStates {
   }
 
   /** Removes the ended transactions whose marker is below the high watermark. */
-  removeReplicatedEnds(highWatermark: number): void {
-    if (this.#unreplicatedEnds.length === 0) return
-    this.#unreplicatedEnds = this.#unreplicatedEnds.filter(({ lastOffset }) => lastOffset >= highWatermark)
+  removeReplicatedTransactions(highWatermark: number): void {
+    if (this.#unreplicatedTransactions.length === 0) return
+    this.#unreplicatedTransactions = this.#unreplicatedTransactions.filter(
+      ({ lastOffset }) => lastOffset >= highWatermark,
+    )
   }
 
   /**
@@ -227,7 +231,7 @@ export class ProducerStates {
     if (header.producerId < 0) return null
     this.#verifications.removeFor(header)
     let entry = this.#entries.get(header.producerId)
-    // Deletes and inserts the entry, so that the map is ordered by last use.
+    // Re-insert the entry to mark it as most recently used.
     if (entry !== undefined) this.#entries.delete(header.producerId)
     else entry = createEntry(header.producerId)
     this.#entries.set(header.producerId, entry)
@@ -244,7 +248,7 @@ export class ProducerStates {
         timestampMs: header.maxTimestampMs,
       })
     }
-    const endedTransaction = marker === null ? null : this.#end(entry, header, marker)
+    const endedTransaction = marker === null ? null : this.#endTransaction(entry, header, marker)
     if (header.isTransactional && !header.isControl && entry.currentTransactionFirstOffset < 0) {
       entry.currentTransactionFirstOffset = header.baseOffset
       this.#openTransactions.set(header.producerId, header.baseOffset)
@@ -273,7 +277,7 @@ export class ProducerStates {
   clear(): void {
     this.#entries.clear()
     this.#openTransactions.clear()
-    this.#unreplicatedEnds = []
+    this.#unreplicatedTransactions = []
   }
 
   /** Replaces the state with the entries of a snapshot. */
@@ -305,7 +309,11 @@ export class ProducerStates {
     }))
   }
 
-  #end(entry: ProducerEntry, header: BatchHeader, marker: TransactionMarker): EndedTransaction | null {
+  #endTransaction(
+    entry: ProducerEntry,
+    header: BatchHeader,
+    marker: TransactionMarker,
+  ): EndedTransaction | null {
     const firstOffset = entry.currentTransactionFirstOffset
     entry.coordinatorEpoch = marker.coordinatorEpoch
     entry.currentTransactionFirstOffset = -1
@@ -317,13 +325,13 @@ export class ProducerStates {
       lastOffset: header.lastOffset,
       isAborted: !marker.isCommit,
     }
-    this.#unreplicatedEnds.push(endedTransaction)
+    this.#unreplicatedTransactions.push(endedTransaction)
     return endedTransaction
   }
 
   /**
-   * Producers with an open transaction are kept, because `read_committed` consumers wait for the end of the
-   * transaction.
+   * Evicts the least recently used producers. Producers with an open transaction are kept, because `read_committed`
+   * consumers wait for the end of the transaction.
    */
   #removeOldestAboveLimit(): void {
     if (this.#entries.size <= MAX_PRODUCERS) return

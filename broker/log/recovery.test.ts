@@ -49,7 +49,7 @@ describe('a log after a crash', () => {
     }
   })
 
-  it('keeps all batches before the end of a truncated log file', () => {
+  it('keeps all complete batches of a truncated log file', () => {
     const { log, disk } = openTestLog()
     const ends = Array.from({ length: 5 }, (_, index) => {
       append(log, [`value-${index}`])
@@ -88,8 +88,8 @@ describe('a log after a crash', () => {
       const files = logFiles(copy)
       const path = files[random.below(files.length)] ?? ''
       const content = copy.contentOf(path)
-      // As in Kafka, the checksum does not include the base offset and the leader epoch. A changed base offset
-      // looks like a gap after compaction.
+      // As in Kafka, the checksum does not include the base offset and the leader epoch. A corrupt base offset would
+      // look like a compaction gap, so the test changes only the bytes after these fields.
       const batches = splitBatches(content, 'strict')
       const batch = batches[random.below(batches.length)]
       const position = (batch?.position ?? 0) + 16 + random.below((batch?.sizeBytes ?? 17) - 16)
@@ -104,7 +104,7 @@ describe('a log after a crash', () => {
     }
   })
 
-  it('is read only from the recovery point to the end', () => {
+  it('validates only the segments from the recovery point onwards', () => {
     const { log, disk } = openTestLog({ config: CONFIG })
     for (let index = 0; index < 30; index += 1) append(log, [`value-${index}`])
     const first = logFiles(disk)[0] ?? ''
@@ -157,7 +157,7 @@ describe('a log after a crash', () => {
 })
 
 describe('a log after a clean shutdown', () => {
-  it('is opened without reading complete batches', async () => {
+  it('is opened without scanning its batches', async () => {
     const { log, disk } = openTestLog({ config: CONFIG })
     for (let index = 0; index < 30; index += 1) append(log, [`value-${index}`], producer(index))
     log.advanceHighWatermark(30)

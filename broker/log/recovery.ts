@@ -168,7 +168,7 @@ function buildSegments(options: RecoveryOptions, files: ReadonlyMap<string, numb
 }
 
 function firstUnflushedIndex(segments: readonly Segment[], options: RecoveryOptions): number {
-  // The recovery point can be at the end of a segment whose indexes are not synced.
+  // If the recovery point is exactly at the end of a segment, its indexes might not be synced, so recover it too.
   const index = segments.findLastIndex((segment) => segment.baseOffset < options.recoveryPoint)
   return Math.max(0, index)
 }

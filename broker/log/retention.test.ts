@@ -38,7 +38,7 @@ describe('countExpiredSegments', () => {
     expect(count({ retentionMs: 1_000 }, { segments: segments(5_000, 500, 4_000, 0) })).toBe(1)
   })
 
-  it('counts segments above retention.bytes, but the remaining segments have at least this size', () => {
+  it('counts segments beyond retention.bytes, but never shrinks the log below that size', () => {
     expect(count({ retentionBytes: 300 })).toBe(2)
     expect(count({ retentionBytes: 301 })).toBe(1)
     expect(count({ retentionBytes: 0 })).toBe(5)
@@ -54,7 +54,7 @@ describe('countExpiredSegments', () => {
     expect(count({ retentionMs: 0 }, { highWatermark: 0 })).toBe(0)
   })
 
-  it('ignores age and size with the policy compact, but not with compact,delete', () => {
+  it('ignores age and size with cleanup.policy=compact, but not with compact,delete', () => {
     const deleteAndCompact = { isDelete: true, isCompact: true }
     const compacted = { isDelete: false, isCompact: true }
     expect(count({ cleanupPolicy: deleteAndCompact, retentionMs: 2_999 })).toBe(3)
@@ -97,7 +97,7 @@ describe('PartitionLog.deleteRecordsBefore', () => {
 })
 
 describe('PartitionLog with compaction', () => {
-  it('closes the active segment when max.compaction.lag.ms requires it before segment.ms', () => {
+  it('rolls the active segment after max.compaction.lag.ms if that is shorter than segment.ms', () => {
     const { log } = openTestLog({ config: { ...COMPACTED, segmentBytes: 10_000, maxCompactionLagMs: 1_000 } })
     put(log, [['a', '1']], { timestampMs: NOW })
     put(log, [['a', '2']], { timestampMs: NOW + 1_000 })

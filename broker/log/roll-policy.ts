@@ -18,7 +18,7 @@ export interface RollInput {
 /**
  * Returns true if the active segment must be rolled before an append, because of its size, its index or its age. The
  * age is the difference between the timestamps of the first batch and the appended batch. If a batch has no timestamp,
- * the time of the broker is used. Source: segment.bytes, segment.index.bytes, segment.ms, segment.jitter.ms,
+ * the broker's clock is used. Source: segment.bytes, segment.index.bytes, segment.ms, segment.jitter.ms,
  * max.compaction.lag.ms.
  */
 export function mustRoll(input: RollInput): boolean {
@@ -41,7 +41,9 @@ function maxAgeMs({ segmentMs, maxCompactionLagMs, cleanupPolicy }: LogConfig): 
   return cleanupPolicy.isCompact ? Math.min(segmentMs, maxCompactionLagMs) : segmentMs
 }
 
-/** Returns a jitter that depends only on the name and the offset, so that partitions do not roll at the same time. */
+/**
+ * Returns the jitter that keeps partitions from rolling at the same time. It is a hash of the log name and base offset.
+ */
 function jitterMs({ config, activeSegment: active, logName }: RollInput): number {
   const limit = Math.min(config.segmentJitterMs, maxAgeMs(config))
   if (limit <= 0) return 0

@@ -48,12 +48,11 @@ export class SegmentStore {
     this.#options = options
     const { segments, startOffset, runtime, logger } = options
     this.#removals = new FileRemovals({ ...runtime, logger })
-    this.#list = new SegmentList(segments.length > 0 ? segments : [this.#begin(startOffset)])
+    this.#list = new SegmentList(segments.length > 0 ? segments : [this.#createSegment(startOffset)])
   }
 
   /**
-   * Whether a segment replacement has failed before it was complete. It is completed when the log is opened
-   * again.
+   * True if a segment swap has failed halfway. Recovery completes the swap when the log is reopened.
    */
   get isBroken(): boolean {
     return this.#isBroken
@@ -92,7 +91,7 @@ export class SegmentStore {
   }
 
   /** Base offset of the active segment. */
-  get activeBase(): number {
+  get activeBaseOffset(): number {
     return this.#list.activeSegment.baseOffset
   }
 
@@ -110,9 +109,9 @@ export class SegmentStore {
 
   /**
    * Creates a segment for the batches of `headers`. The segment begins at the log end offset, because recovery
-   * treats a gap between segments as corruption. If the first batch is too far from the log end offset, the
-   * segment begins at this batch. If the index files of the old segment cannot be written, recovery rebuilds
-   * them.
+   * treats a gap between segments as corruption. If the offsets are too far beyond the log end offset to fit into the
+   * index, the segment begins at the first batch instead. If the index files of the old segment cannot be written,
+   * recovery rebuilds them.
    * @returns the base offset of the new segment.
    */
   roll(headers: readonly BatchHeader[]): number {
@@ -124,7 +123,7 @@ export class SegmentStore {
       exceedsOffsetRange && first !== undefined ? first.baseOffset : previousSegment.nextOffset
     previousSegment.finishTimeIndex()
     this.#attempt('failed to write the index of a closed segment', () => previousSegment.persist())
-    this.#list.push(this.#begin(baseOffset))
+    this.#list.push(this.#createSegment(baseOffset))
     this.#limitLoadedIndexes(previousSegment)
     return baseOffset
   }
@@ -161,7 +160,8 @@ export class SegmentStore {
     }
     if (latest === null || latest.maxTimestampMs < 0) return null
     return (
-      findRecordByTimestamp(latest, latest.maxTimestampMs, fromOffset) ?? this.#findMaxOfRecords(fromOffset)
+      findRecordByTimestamp(latest, latest.maxTimestampMs, fromOffset) ??
+      this.#scanForMaxTimestamp(fromOffset)
     )
   }
 
@@ -177,7 +177,7 @@ export class SegmentStore {
   /** Deletes all segments and creates an empty segment at `offset`. */
   clearAndStartAt(offset: number): void {
     for (const segment of this.#list.all()) this.#removeNow(segment)
-    this.#list.replaceAll(this.#begin(offset))
+    this.#list.replaceAll(this.#createSegment(offset))
   }
 
   /** Returns the number of segments that retention can delete, starting with the oldest segment. */
@@ -247,14 +247,14 @@ export class SegmentStore {
       this.#options.handles.get(path).syncNow()
   }
 
-  /** Releases files and timers. The next start deletes the files whose deletion is still pending. */
+  /** Releases files and timers. Files whose deletion is still pending are deleted at the next startup. */
   close(): void {
     this.#removals.close()
     for (const segment of this.#list.all()) segment.closeFiles()
   }
 
   /** Searches all batches, because compaction can leave an empty batch with the latest timestamp. */
-  #findMaxOfRecords(fromOffset: number): TimestampedOffset | null {
+  #scanForMaxTimestamp(fromOffset: number): TimestampedOffset | null {
     let latest: { readonly segment: Segment; readonly timestampMs: Int64 } | null = null
     for (const segment of this.#list.from(fromOffset)) {
       segment.walk({ fromOffset }, ({ recordCount, lastOffset, maxTimestampMs }) => {
@@ -270,7 +270,7 @@ export class SegmentStore {
       : findRecordByTimestamp(latestBatch.segment, latestBatch.timestampMs, fromOffset)
   }
 
-  #begin(baseOffset: number): Segment {
+  #createSegment(baseOffset: number): Segment {
     const { directory, runtime, handles } = this.#options
     const createdMs = runtime.clock.nowMs()
     return new Segment({ directory, baseOffset, disk: runtime.disk, handles, createdMs, sizeBytes: 0 })

@@ -12,14 +12,14 @@ import {
 } from './segment-names.ts'
 
 /**
- * Replaces segments with a cleaned segment. After a crash at any point, either the old segments or the cleaned
- * one exist.
+ * Replaces segments with a cleaned segment. After a crash at any point, the log has either the old segments or the
+ * cleaned segment.
  *
  * 1. The cleaned files are written as `.cleaned` and synced.
  * 2. They are renamed to `.swap`, the log file last. This commits the replacement.
  * 3. The old segments are deleted, and the `.swap` files get their final names, the log file last.
  *
- * The next start deletes `.cleaned` files, and completes the replacement when it finds a `.log.swap` file. The
+ * At startup, recovery deletes `.cleaned` files, and completes the replacement when it finds a `.log.swap` file. The
  * cleaned segment has all index files that the first old segment had, and its last batch ends at the same
  * offset as the last old segment. Source: Kafka's LocalLog.replaceSegments, LogLoader.
  */

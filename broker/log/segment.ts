@@ -60,7 +60,7 @@ export class Segment {
   /** Position of the last append, if known. Most fetches start there. */
   #lastAppend: LocatedBatch | null = null
   #hasPartialWrite = false
-  #isTimeKnown: boolean
+  #isMaxTimestampLoaded: boolean
   #isRetired = false
   #areIndexesSynced = false
 
@@ -76,7 +76,7 @@ export class Segment {
     this.#sizeBytes = options.sizeBytes
     this.#nextOffset = options.baseOffset
     this.#offsetOfMaxTimestamp = options.baseOffset
-    this.#isTimeKnown = options.sizeBytes === 0
+    this.#isMaxTimestampLoaded = options.sizeBytes === 0
     this.#offsetIndex = this.#createOffsetIndex(options.sizeBytes === 0)
     this.#timeIndex = this.#createTimeIndex(options.sizeBytes === 0)
   }
@@ -85,20 +85,19 @@ export class Segment {
     return this.#sizeBytes
   }
 
-  /** End offset of the segment. `setNextOffset` sets it if the batches of the segment were not read. */
+  /** End offset of the segment. For a segment that recovery did not scan, it comes from `setNextOffset`. */
   get nextOffset(): number {
     return this.#nextOffset
   }
 
   /** Latest timestamp in the segment, or -1. May read the time index. @throws DiskError. */
   get maxTimestampMs(): Int64 {
-    this.#updateTimestamps()
+    this.#loadMaxTimestamp()
     return this.#maxTimestampMs
   }
 
   /**
-   * Timestamp of the first batch, or null when the segment is empty. The time limit segment.ms begins at this
-   * timestamp.
+   * Timestamp of the first batch, or null when the segment is empty. segment.ms is measured from this timestamp.
    */
   firstTimestampMs(): Int64 | null {
     if (this.#firstTimestampMs === null && this.#sizeBytes > 0) {
@@ -112,7 +111,10 @@ export class Segment {
     return this.#disk.join(this.#directory, segmentFileName(this.baseOffset, kind) + this.#suffix)
   }
 
-  /** Whether a later segment uses the same file names. If true, this segment must not write files. */
+  /**
+   * True after the segment was deleted or replaced. It must not write any more, because another segment may reuse its
+   * file names.
+   */
   get isRetired(): boolean {
     return this.#isRetired
   }
@@ -141,7 +143,8 @@ export class Segment {
 
   /**
    * Writes the batches of `headers` with one write. `bytes` contains exactly these batches. If the write fails,
-   * the segment does not change. The written bytes are truncated or ignored, and overwritten later.
+   * the segment does not change. Partially written bytes are truncated immediately, or before the next append if that
+   * fails too.
    * @throws DiskError.
    */
   append(bytes: Buffer, headers: readonly BatchHeader[], indexIntervalBytes: number): void {
@@ -160,7 +163,7 @@ export class Segment {
       }
       throw error
     }
-    for (const header of headers) this.#account(header, start + header.position, indexIntervalBytes)
+    for (const header of headers) this.#registerBatch(header, start + header.position, indexIntervalBytes)
     this.#lastAppend = headers[0] === undefined ? null : { position: start, header: headers[0] }
     assert(this.#sizeBytes === start + bytes.length, 'the headers describe all written bytes')
   }
@@ -276,7 +279,7 @@ export class Segment {
     const minOffset = this.baseOffset
     scanBatches(file, { from: 0, to: fileBytes, minOffset }, (header, position, bytes) => {
       if (!this.canIndex(header.lastOffset)) return false
-      this.#account(header, position, options.indexIntervalBytes)
+      this.#registerBatch(header, position, options.indexIntervalBytes)
       options.visit(header, bytes)
       return true
     })
@@ -315,7 +318,7 @@ export class Segment {
     for (const kind of SEGMENT_FILE_KINDS) this.#handles.close(this.pathOf(kind))
   }
 
-  /** Closes the files. After that, another segment uses the same file names. */
+  /** Closes the files for good, so that another segment can reuse their names. */
   retire(): void {
     this.closeFiles()
     this.#isRetired = true
@@ -345,9 +348,9 @@ export class Segment {
     return [this.path + DELETED_SUFFIX]
   }
 
-  #account(header: BatchHeader, position: number, indexIntervalBytes: number): void {
+  #registerBatch(header: BatchHeader, position: number, indexIntervalBytes: number): void {
     assert(position === this.#sizeBytes, 'batches are contiguous', { position })
-    this.#accountTime(header)
+    this.#updateMaxTimestamp(header)
     this.#firstTimestampMs ??= header.maxTimestampMs
     if (this.#bytesSinceIndexEntry > indexIntervalBytes) {
       this.#offsetIndex.append(header.lastOffset, position)
@@ -365,7 +368,7 @@ export class Segment {
     const lastTime = this.#timeIndex.lastEntry()
     this.#maxTimestampMs = lastTime?.timestampMs ?? -1
     this.#offsetOfMaxTimestamp = lastTime?.offset ?? this.baseOffset
-    this.#isTimeKnown = true
+    this.#isMaxTimestampLoaded = true
     this.#nextOffset = this.baseOffset
     this.#firstTimestampMs = null
     if (this.#sizeBytes === 0) return 0
@@ -374,21 +377,22 @@ export class Segment {
     const range = { from: startPosition, to: this.#sizeBytes }
     return walkHeaders(this.#handles.get(this.path), range, (header) => {
       this.#nextOffset = header.lastOffset + 1
-      this.#accountTime(header)
+      this.#updateMaxTimestamp(header)
     })
   }
 
-  #accountTime(header: BatchHeader): void {
+  #updateMaxTimestamp(header: BatchHeader): void {
     if (header.maxTimestampMs <= this.#maxTimestampMs) return
     this.#maxTimestampMs = header.maxTimestampMs
     this.#offsetOfMaxTimestamp = header.lastOffset
   }
 
-  #updateTimestamps(): void {
-    if (this.#isTimeKnown) return
-    this.#isTimeKnown = true
+  #loadMaxTimestamp(): void {
+    if (this.#isMaxTimestampLoaded) return
+    this.#isMaxTimestampLoaded = true
     const last = this.#timeIndex.lastEntry()
-    // The index does not stay in memory, because retention reads this value of every closed segment.
+    // Unload the index: retention reads the maximum timestamp of every closed segment, which would keep all their
+    // indexes in memory.
     this.#timeIndex.file.unload()
     if (last === null) return
     this.#maxTimestampMs = last.timestampMs
@@ -406,7 +410,7 @@ export class Segment {
     this.#firstTimestampMs = null
     this.#bytesSinceIndexEntry = 0
     this.#lastAppend = null
-    this.#isTimeKnown = true
+    this.#isMaxTimestampLoaded = true
   }
 
   #truncatePartialWrite(): void {

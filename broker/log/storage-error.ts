@@ -3,7 +3,7 @@ import { KafkaError } from '../wire/kafka-error.ts'
 
 /**
  * Runs `task` and converts disk errors to KAFKA_STORAGE_ERROR. `operation` is the start of the error message.
- * Does not change other errors.
+ * Other errors are rethrown unchanged.
  */
 export function wrapDiskErrors<T>(operation: string, task: () => T): T {
   try {

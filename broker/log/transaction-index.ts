@@ -18,14 +18,15 @@ const ENTRY_BYTES = 2 + 8 + 8 + 8 + 8
 
 /**
  * The aborted transactions of one log, in Kafka's `.txnindex` files. Each segment with aborted transactions has
- * a file, ordered by marker. The files are read for each `read_committed` fetch and are not kept in memory.
+ * a file, whose entries are ordered by marker offset. The files are read for each `read_committed` fetch and are not
+ * kept in memory.
  */
 export class TransactionIndex {
   readonly #disk: Disk
   readonly #directory: string
   readonly #handles: FileHandles
   /** Base offsets of the segments that have, or had, a transaction index file. Only these files are read. */
-  readonly #bases = new Set<number>()
+  readonly #indexedBaseOffsets = new Set<number>()
 
   /** @throws DiskError. */
   constructor(options: { readonly disk: Disk; readonly directory: string; readonly handles: FileHandles }) {
@@ -34,12 +35,12 @@ export class TransactionIndex {
     this.#handles = options.handles
     for (const { name } of options.disk.list(options.directory)) {
       const base = parseSegmentFileName(name, 'txnindex')
-      if (base !== null) this.#bases.add(base)
+      if (base !== null) this.#indexedBaseOffsets.add(base)
     }
   }
 
   get isEmpty(): boolean {
-    return this.#bases.size === 0
+    return this.#indexedBaseOffsets.size === 0
   }
 
   /** Adds an entry to the file of the segment that contains the marker. @throws DiskError. */
@@ -48,7 +49,7 @@ export class TransactionIndex {
     const bytes = encodeTransactionEntries([entry])
     const sizeBytes = file.sizeBytes()
     file.write([bytes], sizeBytes - (sizeBytes % ENTRY_BYTES))
-    this.#bases.add(segmentBase)
+    this.#indexedBaseOffsets.add(segmentBase)
   }
 
   /** Entries of the given segments with records in [from, to), in order. @throws DiskError. */
@@ -78,14 +79,14 @@ export class TransactionIndex {
     }
   }
 
-  /** Adds the file that compaction has created for a segment. */
+  /** Registers the index file that compaction has created for a segment. */
   registerFile(segmentBase: number): void {
-    this.#bases.add(segmentBase)
+    this.#indexedBaseOffsets.add(segmentBase)
   }
 
   /** Returns true if any of the segments has, or had, a transaction index file. */
   hasFileOf(segments: readonly { readonly baseOffset: number }[]): boolean {
-    return segments.some(({ baseOffset }) => this.#bases.has(baseOffset))
+    return segments.some(({ baseOffset }) => this.#indexedBaseOffsets.has(baseOffset))
   }
 
   /** Removes the entries of one segment before it is scanned again. @throws DiskError. */
@@ -93,11 +94,11 @@ export class TransactionIndex {
     const path = this.#pathOf(segmentBase)
     this.#handles.close(path)
     this.#disk.removeFile(path)
-    this.#bases.delete(segmentBase)
+    this.#indexedBaseOffsets.delete(segmentBase)
   }
 
   #read(segmentBase: number): AbortedTransaction[] {
-    if (!this.#bases.has(segmentBase)) return []
+    if (!this.#indexedBaseOffsets.has(segmentBase)) return []
     const path = this.#pathOf(segmentBase)
     if (!this.#disk.exists(path)) return [] // the file was deleted with the segment
     const bytes = Buffer.from(this.#disk.readFile(path))

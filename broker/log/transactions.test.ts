@@ -33,7 +33,7 @@ function write(
   return log.appendAsLeader(bytes, { leaderEpoch: 0, origin: 'client' }).firstOffset
 }
 
-function end(
+function writeMarker(
   log: PartitionLog,
   marker: {
     readonly producerId: number
@@ -77,11 +77,11 @@ describe('PartitionLog.lastStableOffset', () => {
     write(log, { producerId: 2, sequence: 0 })
     replicateAll(log)
     expect(log.lastStableOffset).toBe(1)
-    end(log, { producerId: 1, isCommit: true })
+    writeMarker(log, { producerId: 1, isCommit: true })
     expect(log.lastStableOffset).toBe(1)
     replicateAll(log)
     expect(log.lastStableOffset).toBe(2)
-    end(log, { producerId: 2, isCommit: false })
+    writeMarker(log, { producerId: 2, isCommit: false })
     replicateAll(log)
     expect(log.lastStableOffset).toBe(log.logEndOffset)
   })
@@ -110,7 +110,7 @@ describe('PartitionLog.lastStableOffset', () => {
   it('decreases when a truncation removes a marker', () => {
     const { log } = openTestLog()
     write(log, { producerId: 1, sequence: 0 })
-    const marker = end(log, { producerId: 1, isCommit: false })
+    const marker = writeMarker(log, { producerId: 1, isCommit: false })
     appendWithoutTransaction(log)
     expect(log.abortedTransactions(0, 10)).toHaveLength(1)
     log.truncateTo(marker)
@@ -124,11 +124,11 @@ describe('PartitionLog.abortedTransactions', () => {
   it('returns only transactions with records in the requested range', () => {
     const { log } = openTestLog()
     write(log, { producerId: 1, sequence: 0, count: 2 }) // offsets 0 and 1
-    end(log, { producerId: 1, isCommit: false }) // offset 2
+    writeMarker(log, { producerId: 1, isCommit: false }) // offset 2
     write(log, { producerId: 1, sequence: 2 }) // offset 3
-    end(log, { producerId: 1, isCommit: true }) // offset 4
+    writeMarker(log, { producerId: 1, isCommit: true }) // offset 4
     write(log, { producerId: 2, sequence: 0 }) // offset 5
-    end(log, { producerId: 2, isCommit: false }) // offset 6
+    writeMarker(log, { producerId: 2, isCommit: false }) // offset 6
     replicateAll(log)
     const results = (startOffset: number, endOffset: number) =>
       log
@@ -143,13 +143,13 @@ describe('PartitionLog.abortedTransactions', () => {
     expect(results(4, 7)).toEqual([[2, 5, 6]])
   })
 
-  it('returns the same transactions of several segments after a crash', () => {
+  it('returns the same aborted transactions after a crash, across several segments', () => {
     const disk = new MemoryDisk()
     const config = { segmentBytes: 300 }
     const first = openTestLog({ disk, config })
     for (let round = 0; round < 10; round += 1) {
       write(first.log, { producerId: 1, sequence: round })
-      end(first.log, { producerId: 1, isCommit: round % 2 === 0 })
+      writeMarker(first.log, { producerId: 1, isCommit: round % 2 === 0 })
     }
     expect(first.log.segmentCount).toBeGreaterThan(2)
     const previousTransactions = first.log.abortedTransactions(0, 100)
@@ -161,7 +161,7 @@ describe('PartitionLog.abortedTransactions', () => {
 })
 
 describe('PartitionLog.appendAsLeader with transactions', () => {
-  it('rejects batches without a transaction while the transaction of the producer is open', () => {
+  it('rejects a non-transactional batch while the producer has an open transaction', () => {
     const { log } = openTestLog()
     write(log, { producerId: 1, sequence: 0 })
     const batchOutsideTransaction = encodeBatch({
@@ -178,7 +178,7 @@ describe('PartitionLog.appendAsLeader with transactions', () => {
   it('rejects a producer epoch that is older than the epoch of a marker', () => {
     const { log } = openTestLog()
     write(log, { producerId: 1, sequence: 0 })
-    end(log, { producerId: 1, epoch: 1, isCommit: false })
+    writeMarker(log, { producerId: 1, epoch: 1, isCommit: false })
     expect(codeOf(() => write(log, { producerId: 1, sequence: 1 }))).toBe('INVALID_PRODUCER_EPOCH')
     expect(codeOf(() => write(log, { producerId: 1, epoch: 1, sequence: 0 }))).toBe('NONE')
   })
@@ -186,11 +186,13 @@ describe('PartitionLog.appendAsLeader with transactions', () => {
   it('rejects markers of an old coordinator epoch', () => {
     const { log } = openTestLog()
     write(log, { producerId: 1, sequence: 0 })
-    end(log, { producerId: 1, isCommit: true, coordinatorEpoch: 5 })
+    writeMarker(log, { producerId: 1, isCommit: true, coordinatorEpoch: 5 })
     write(log, { producerId: 1, sequence: 1 })
-    expect(codeOf(() => end(log, { producerId: 1, isCommit: true, coordinatorEpoch: 4 }))).toBe(
+    expect(codeOf(() => writeMarker(log, { producerId: 1, isCommit: true, coordinatorEpoch: 4 }))).toBe(
       'TRANSACTION_COORDINATOR_FENCED',
     )
-    expect(codeOf(() => end(log, { producerId: 1, isCommit: true, coordinatorEpoch: 5 }))).toBe('NONE')
+    expect(codeOf(() => writeMarker(log, { producerId: 1, isCommit: true, coordinatorEpoch: 5 }))).toBe(
+      'NONE',
+    )
   })
 })

@@ -27,7 +27,7 @@ function write(log: PartitionLog, producerEpoch: number, baseSequence: number, i
   log.appendAsLeader(bytes, { leaderEpoch: 0, origin: 'client' })
 }
 
-function end(log: PartitionLog, producerEpoch: number): void {
+function writeMarker(log: PartitionLog, producerEpoch: number): void {
   const marker = { isCommit: true, coordinatorEpoch: 0, timestampMs: T0 }
   const bytes = encodeMarkerBatch({ producerId: PRODUCER, producerEpoch, ...marker })
   log.appendAsLeader(bytes, { leaderEpoch: 0, origin: 'coordinator' })
@@ -57,16 +57,16 @@ describe('VerificationStates', () => {
     const { log } = openTestLog()
     const guard = begin(log, 0, 0, false)
     expect(codeOf(() => log.producers.checkVerified(batch(0, 0), guard))).toBe('NONE')
-    end(log, 0)
+    writeMarker(log, 0)
     expect(codeOf(() => log.producers.checkVerified(batch(0, 0), guard))).toBe('INVALID_TXN_STATE')
-    end(log, 1)
+    writeMarker(log, 1)
     expect(codeOf(() => log.producers.checkVerified(batch(0, 0), guard))).toBe('INVALID_PRODUCER_EPOCH')
   })
 
-  it('accepts the guard of the next transaction after the marker of the previous transaction is written', () => {
+  it('keeps the guard of the next transaction valid when the previous marker arrives', () => {
     const { log } = openTestLog()
     const guard = begin(log, 1)
-    end(log, 1)
+    writeMarker(log, 1)
     expect(codeOf(() => log.producers.checkVerified(batch(1, 0), guard))).toBe('NONE')
   })
 
@@ -74,12 +74,12 @@ describe('VerificationStates', () => {
     const { log } = openTestLog()
     write(log, 0, 0)
     expect(codeOf(() => begin(log, 1))).toBe('CONCURRENT_TRANSACTIONS')
-    end(log, 1)
+    writeMarker(log, 1)
     expect(codeOf(() => begin(log, 1))).toBe('NONE')
     expect(codeOf(() => begin(log, 0))).toBe('INVALID_PRODUCER_EPOCH')
   })
 
-  it('removes the oldest verification above the limit, and expired verifications', () => {
+  it('evicts the oldest verification at the limit, and removes expired ones', () => {
     const states = new VerificationStates()
     const options = { increasesEpoch: true, nowMs: T0 }
     const guards = Array.from({ length: MAX_VERIFICATIONS + 1 }, (_, producerId) =>
@@ -110,7 +110,7 @@ describe('first sequence number of a producer', () => {
   it('must be 0 after a marker has increased the epoch', () => {
     const { log } = openTestLog()
     write(log, 0, 0)
-    end(log, 1)
+    writeMarker(log, 1)
     expect(codeOf(() => write(log, 1, 1))).toBe('OUT_OF_ORDER_SEQUENCE_NUMBER')
     expect(codeOf(() => write(log, 1, 0))).toBe('NONE')
   })

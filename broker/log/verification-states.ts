@@ -2,10 +2,10 @@ import type { Int64 } from '../base/int64.ts'
 import type { BatchHeader } from '../wire/record-batch.ts'
 
 /**
- * Verifications of transactions before their first batch in a partition (KIP-890). The transaction coordinator verifies
- * that the partition belongs to the transaction. Each verification has a guard (a token) that is valid until a batch or
- * a marker of the producer is written, so a late response cannot reopen an ended transaction. The state exists only in
- * memory. Source: Kafka's VerificationStateEntry.
+ * Transaction verification (KIP-890): before the leader appends a transaction's first batch, it asks the transaction
+ * coordinator whether the partition belongs to the transaction. Each verification has a guard (a token) that is valid
+ * until a batch or a marker of the producer is written, so a late response cannot reopen an ended transaction. The
+ * state exists only in memory. Source: Kafka's VerificationStateEntry.
  */
 
 /**
@@ -92,7 +92,8 @@ export class VerificationStates {
     if (!header.isTransactional) return
     const verification = this.#verifications.get(header.producerId)
     if (verification === undefined) return
-    // This is the marker of the previous transaction. Its epoch is the epoch of the next transaction.
+    // With epoch bumps, the previous transaction's marker already carries the next transaction's epoch. It must not
+    // cancel the verification of that next transaction.
     const isForNextTransaction = verification.increasesEpoch && verification.epoch === header.producerEpoch
     if (header.isControl && isForNextTransaction) return
     this.#verifications.delete(header.producerId)

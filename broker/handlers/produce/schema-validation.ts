@@ -39,7 +39,7 @@ export function topicsWithSchemas(
     const name = topicNameOf(data, context)
     if (name === undefined) continue
     const settings = context.services.configs.topic(name)
-    if (settings.checkedKeySubjects === null && settings.checkedValueSubjects === null) continue
+    if (settings.keyValidationStrategy === null && settings.valueValidationStrategy === null) continue
     if (context.session.authorize('WRITE', 'TOPIC', name)) found = [...found, { name, settings, data }]
   }
   return found
@@ -66,11 +66,11 @@ interface CheckOptions {
 }
 
 async function findError(records: Buffer, options: CheckOptions): Promise<KafkaError | null> {
-  const { checkedKeySubjects, checkedValueSubjects } = options.settings
+  const { keyValidationStrategy, valueValidationStrategy } = options.settings
   const errors: RecordError[] = []
   try {
-    if (checkedKeySubjects !== null) errors.push(...(await checkPart(records, 'key', options)))
-    if (checkedValueSubjects !== null) errors.push(...(await checkPart(records, 'value', options)))
+    if (keyValidationStrategy !== null) errors.push(...(await checkPart(records, 'key', options)))
+    if (valueValidationStrategy !== null) errors.push(...(await checkPart(records, 'value', options)))
   } catch (error) {
     if (error instanceof KafkaError) return error
     throw error
@@ -84,7 +84,8 @@ async function checkPart(
   part: 'key' | 'value',
   { name, settings, schemas }: CheckOptions,
 ): Promise<readonly RecordError[]> {
-  const strategy = (part === 'key' ? settings.checkedKeySubjects : settings.checkedValueSubjects) ?? 'topic'
+  const strategy =
+    (part === 'key' ? settings.keyValidationStrategy : settings.valueValidationStrategy) ?? 'topic'
   const subjectOf = (recordName: string) => subjectName(strategy, { topic: name, part, recordName })
   const errors: RecordError[] = []
   for (const [key, batchIndexes] of schemaKeysOf(records, part)) {
