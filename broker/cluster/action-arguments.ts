@@ -1,6 +1,6 @@
 /**
  * Validates the arguments of the supervisor's public methods, because callers in plain JavaScript can pass
- * invalid values. Each function returns the valid argument or throws NodeStartError.
+ * invalid values. Each function throws NodeStartError if its argument is invalid.
  */
 import { DAY_MS } from '../base/units.ts'
 import { MAX_DISK_LATENCY_MS } from './cluster-faults.ts'
@@ -46,8 +46,8 @@ export function checkLatency(latencyMs: unknown): void {
 }
 
 /**
- * Checks that at least two groups contain nodes, and that no node is in two groups. An empty list is also
- * valid. @throws NodeStartError INVALID_GROUPS.
+ * Validates the node groups of a network partition: checks that at least two groups contain nodes, and that no node is
+ * in two groups. An empty list is also valid. @throws NodeStartError INVALID_GROUPS.
  */
 export function checkGroups(groups: unknown): void {
   if (!Array.isArray(groups) || !groups.every(isGroup)) {

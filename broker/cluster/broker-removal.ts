@@ -13,7 +13,7 @@ import { describeError } from '../base/logger.ts'
 export interface BrokerRemoval {
   readonly nodeId: number
   readonly state: 'moving' | 'stopping' | 'done' | 'cancelled' | 'failed'
-  /** Number of replicas at the start, and number of replicas that have moved to other brokers. */
+  /** Number of replicas on the broker when the removal started. `movedCount` of them have moved so far. */
   readonly replicaCount: number
   readonly movedCount: number
   readonly startedAtMs: number
@@ -66,23 +66,23 @@ export async function removeBroker(options: BrokerRemovalOptions): Promise<Broke
     endedAtMs: null,
     error: null,
   }
-  const change = (fields: Partial<BrokerRemoval>) => {
+  const update = (fields: Partial<BrokerRemoval>) => {
     removal = { ...removal, ...fields }
     onChange(removal)
   }
-  change({})
+  update({})
   try {
-    await steps.drain({ nodeId, signal, onProgress: change })
-    change({ state: 'stopping' })
+    await steps.drain({ nodeId, signal, onProgress: update })
+    update({ state: 'stopping' })
     await options.stop()
     await steps.unregister(nodeId)
-    change({ state: 'done', endedAtMs: clock.nowMs() })
+    update({ state: 'done', endedAtMs: clock.nowMs() })
   } catch (error) {
     if (error instanceof AssertionError) throw error
     const outcome = signal.aborted
       ? ({ state: 'cancelled' } as const)
       : ({ state: 'failed', error: describeError(error) } as const)
-    change({ ...outcome, endedAtMs: clock.nowMs() })
+    update({ ...outcome, endedAtMs: clock.nowMs() })
   }
   return removal
 }

@@ -32,7 +32,7 @@ export class ClusterFaults {
     else this.#diskLatencyMs.set(nodeId, latencyMs)
   }
 
-  /** Removes a deleted node. */
+  /** Clears the faults of a deleted node. */
   removeNode(nodeId: number): void {
     this.#diskLatencyMs.delete(nodeId)
     this.#groups = this.#groups.map((group) => group.filter((id) => id !== nodeId))

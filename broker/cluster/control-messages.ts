@@ -43,8 +43,8 @@ export interface StartMessage {
 }
 
 /**
- * The index of each value in the shared memory. A frozen thread cannot receive messages, so it waits until
- * the freeze value changes.
+ * The index of each value in the shared memory. A frozen thread cannot receive messages, so the supervisor wakes it by
+ * changing the `freeze` value.
  */
 export const SHARED_INDEX = {
   /** `FROZEN` while the node is frozen. */
@@ -61,9 +61,9 @@ export interface FreezeMessage {
   readonly type: 'freeze'
 }
 
-/** Values of `SHARED_INDEX.freeze`. */
+/** The value at `SHARED_INDEX.freeze` while the node is frozen. */
 export const FROZEN = 1
-/** The node is not frozen. */
+/** The value at `SHARED_INDEX.freeze` while the node runs normally. */
 export const NOT_FROZEN = 0
 
 /** Stops the node cleanly: moves leaderships, flushes the logs and records the clean shutdown. */

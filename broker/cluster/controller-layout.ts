@@ -10,13 +10,15 @@ export const CONTROLLER_ID = 101
 /** Maximum number of voters in a local cluster. */
 export const MAX_CONTROLLERS = 5
 
-/** The number of controllers, and whether the first brokers are also the controllers. */
+/** The number of controllers, and whether they run in combined mode on the brokers with the lowest ids. */
 export interface ControllerLayout {
   readonly controllerCount: number
   readonly isCombined: boolean
 }
 
-/** The requested options. Null selects the stored value. For a new cluster, null selects the default. */
+/**
+ * The requested options. A null option keeps the value of the existing cluster, or uses the default for a new cluster.
+ */
 export interface RequestedLayout {
   readonly brokerCount: number
   readonly controllerCount: number | null

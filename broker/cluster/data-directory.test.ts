@@ -171,7 +171,7 @@ describe('the data directory', () => {
     expect(listFiles()).toEqual(['node-projects', 'thesis.txt'])
   })
 
-  it('returns the files of a cluster and creates no files', () => {
+  it('lists the files of a cluster without creating any', () => {
     expect(DataDirectory.existingFiles(directory)).toEqual([])
     expect(fs.existsSync(directory)).toBe(false)
     const dataDirectory = lockDataDirectory()

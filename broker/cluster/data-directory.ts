@@ -15,10 +15,10 @@ const NODE_FOLDER = /^node-\d+$/
 const ADDITIONAL_LOG_DIRECTORY = /^node-(\d+)\.dir-(\d+)$/
 const DESCRIPTION_FILE = 'cluster.json'
 
-/** The file with the ports of the last start. */
+/** Stores the ports that the last run used. */
 const PORTS_FILE = 'ports.json'
 
-/** The file with the broker ids, after a broker was added or removed. */
+/** Stores the broker ids. It is written only when a broker is added or removed. */
 const BROKERS_FILE = 'brokers.json'
 
 /** The folder with the passwords and certificates of a secured cluster. */
@@ -58,20 +58,20 @@ export class DataDirectory {
     const absolutePath = path.resolve(directory)
     const unlock = lockDirectory(absolutePath, LOCK_FILE)
     try {
-      return new DataDirectory(absolutePath, describe(absolutePath, newClusterId), unlock)
+      return new DataDirectory(absolutePath, readOrCreateDescription(absolutePath, newClusterId), unlock)
     } catch (error) {
       unlock()
       throw error
     }
   }
 
-  /** Names of the files of a cluster that `release` would delete. Does not lock the directory. */
+  /** Lists the cluster files that `release({ remove: true })` would delete. Does not lock the directory. */
   static existingFiles(directory: string): readonly string[] {
     if (!fs.existsSync(directory) || !fs.statSync(directory).isDirectory()) return []
     return fs.readdirSync(directory).filter(isClusterFile).sort()
   }
 
-  /** The port of the first broker at the last start with automatic ports, or null. */
+  /** The first broker's port from the last run that chose ports automatically, or null. */
   storedPort(): number | null {
     const { firstPort } = this.#readStored(PORTS_FILE)
     if (typeof firstPort !== 'number' || !Number.isInteger(firstPort)) return null
@@ -110,7 +110,7 @@ export class DataDirectory {
     }
   }
 
-  /** Ids of nodes whose directory contains the data of a broker and of a controller. */
+  /** Ids of the combined nodes, whose directories contain both broker and controller data. */
   combinedNodeIds(): readonly number[] {
     return this.nodeIds().filter((nodeId) =>
       fs.existsSync(path.join(this.nodeDirectory(nodeId), METADATA_FOLDER)),
@@ -135,7 +135,7 @@ export class DataDirectory {
     )
   }
 
-  /** The highest number of log directories of a node. */
+  /** The largest log directory count among all nodes. */
   logDirectoryCount(): number {
     return this.#additionalLogDirectories(null).reduce(
       (largestCount, name) => Math.max(largestCount, Number(ADDITIONAL_LOG_DIRECTORY.exec(name)?.[2])),
@@ -203,7 +203,7 @@ function isClusterFile(name: string): boolean {
   return NODE_FOLDER.test(name) || ADDITIONAL_LOG_DIRECTORY.test(name) || CLUSTER_FILES.includes(name)
 }
 
-function describe(directory: string, newClusterId: () => string): ClusterDescription {
+function readOrCreateDescription(directory: string, newClusterId: () => string): ClusterDescription {
   const file = path.join(directory, DESCRIPTION_FILE)
   if (!fs.existsSync(file)) {
     const newDescription: ClusterDescription = { layoutVersion: LAYOUT_VERSION, clusterId: newClusterId() }

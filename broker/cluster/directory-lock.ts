@@ -99,7 +99,7 @@ function createLock(ownFile: string, file: string): boolean {
     if (error.code !== 'EPERM' && error.code !== 'ENOTSUP') throw error
   }
   try {
-    fs.copyFileSync(ownFile, file, fs.constants.COPYFILE_EXCL) // the file system has no hard links
+    fs.copyFileSync(ownFile, file, fs.constants.COPYFILE_EXCL) // fallback for file systems without hard links
     return true
   } catch (error) {
     if (isErrno(error) && error.code === 'EEXIST') return false
@@ -108,8 +108,8 @@ function createLock(ownFile: string, file: string): boolean {
 }
 
 /**
- * Removes the lock of a crashed process. Restores it if another process has created a new lock in the
- * meantime.
+ * Removes the lock of a crashed process. If the removed file turns out to be a fresh lock of a live process, puts it
+ * back.
  */
 function removeStaleLock(file: string, renamedFile: string): void {
   try {
@@ -148,8 +148,8 @@ function readOwner(file: string): LockOwner | null {
 }
 
 /**
- * Returns true if the process is running. Also compares the start time, because the system can reuse a PID. A killed
- * process keeps its id until its parent has reaped it, but it counts as stopped.
+ * Returns true if the process is running. Also compares the start time, because the system can reuse a PID. A zombie
+ * process still has its PID, but counts as stopped.
  */
 function isAlive(owner: LockOwner): boolean {
   try {
@@ -166,8 +166,7 @@ function isAlive(owner: LockOwner): boolean {
 const DEAD_STATES: ReadonlySet<string> = new Set(['Z', 'X', 'x'])
 
 /**
- * Returns the start time of a process in clock ticks, with the boot id. Returns null if the system does not
- * provide it. Only Linux does.
+ * Returns the start time of a process in clock ticks, with the boot id. Returns null on systems other than Linux.
  */
 function startTimeOf(pid: number): string | null {
   const stat = readProcessStat(pid)
@@ -208,8 +207,8 @@ const REASONS: Readonly<Record<string, string>> = {
 }
 
 /**
- * Describes a system error: the reason and the error code. Adds the path of the error if it is not
- * `directory`.
+ * Describes a system error: the reason and the error code. Includes the failing path unless it is `directory` or a file
+ * in it.
  */
 function reasonOf(error: unknown, directory: string): string {
   if (!isErrno(error) || error.code === undefined) return String(error)

@@ -7,14 +7,15 @@ const MAX_PORT_ATTEMPTS = 20
 const MAX_PORT = 65_535
 
 /**
- * Returns the candidate ports for broker 1: the port of the last start, then the configured port, then higher ports.
+ * Returns the candidate ports for broker 1: the port that the last run used, then the configured port, then higher
+ * ports.
  */
 export function portsToTry(
-  last: number,
+  lastUsedPort: number,
   { port, brokerCount }: { readonly port: number; readonly brokerCount: number },
 ): readonly number[] {
-  const runs = Array.from({ length: MAX_PORT_ATTEMPTS }, (_, index) => port + index * brokerCount)
-  return [...new Set([last, ...runs])].filter((first) => first + brokerCount - 1 <= MAX_PORT)
+  const rangeStarts = Array.from({ length: MAX_PORT_ATTEMPTS }, (_, index) => port + index * brokerCount)
+  return [...new Set([lastUsedPort, ...rangeStarts])].filter((first) => first + brokerCount - 1 <= MAX_PORT)
 }
 
 /** Returns `count` different free ports. Another program may use one of them before the node starts. */

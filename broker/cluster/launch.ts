@@ -5,7 +5,7 @@ import v8 from 'node:v8'
 import { Worker, type WorkerOptions } from 'node:worker_threads'
 import { type WorkerEntry, workerEntries } from './worker-entries.ts'
 
-/** True if the code runs from the sources. In a build, each entry is a `.js` file in the same folder. */
+/** True if the code runs from the sources. In a build, each worker entry point is a `.js` file next to this module. */
 const IS_SOURCE = import.meta.url.endsWith('.ts')
 
 /** Maximum heap size of a worker, without buffers. If a worker needs more, it has a memory leak. */
@@ -68,7 +68,7 @@ export function withReaderHeap(launch: () => Worker): Worker {
   return launch().once('online', () => setInitialHeap(0))
 }
 
-/** Starts a Node.js process for `entry`. The connection closes when one of the two processes ends. */
+/** Starts a Node.js process for `entry`. The IPC channel closes when the parent or the child exits. */
 export function launchProcess(entry: WorkerEntry, { name }: { readonly name: string }): ChildProcess {
   return fork(fileURLToPath(urlOf(entry)), [name], {
     stdio: ['ignore', 'ignore', 'inherit', 'ipc'],

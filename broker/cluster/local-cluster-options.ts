@@ -7,27 +7,27 @@ import type { RequestedLayout } from './controller-layout.ts'
 import type { Isolation } from './node-host.ts'
 import type { ClientSettings, ClusterSecurity, NodeSecurity } from './node-security.ts'
 
-/** Options of a local cluster. `controllerLayoutOf` has already compared them with the data directory. */
+/** Options of a local cluster. `controllerLayoutOf` has already checked that they match the data directory. */
 export interface LocalClusterOptions {
   readonly brokerCount: number
   /** Number of voters in the metadata quorum. */
   readonly controllerCount: number
-  /** True if the first brokers are also the controllers. */
+  /** True if the brokers with the lowest ids are also the controllers (combined mode). */
   readonly isCombined: boolean
   readonly host: string
   /** Port of broker 1. The other brokers use the next ports. 0 selects free ports. */
   readonly port: number
   /**
-   * If true, a port in use is an error. If false, the cluster tries the ports of the last start, then the configured port,
-   * then higher ports. It stores the result in the data directory.
+   * If true, a port in use is an error. If false, the cluster tries the ports of the last run, then the configured
+   * port, then higher ports. It stores the result in the data directory.
    */
   readonly isPortStrict: boolean
-  /** Called if the cluster uses other ports than configured. */
+  /** Called if the cluster had to fall back to different ports. */
   readonly onPortsMoved?: ((move: PortMove) => void) | undefined
   readonly dataDirectory: string
   /** Deletes the data directory in `dispose`. */
   readonly isEphemeral: boolean
-  /** Log directories of each broker. */
+  /** Number of log directories per broker. */
   readonly logDirectoryCount: number
   /** The racks. They are assigned to the brokers round-robin. Empty if the brokers have no racks. */
   readonly racks: readonly string[]
@@ -57,7 +57,7 @@ export type OpenOptions = Omit<LocalClusterOptions, keyof RequestedLayout | 'sec
     readonly prepareSecurity: ((dataDirectory: string) => ClusterSecurity) | null
   }
 
-/** Ports as text: `9092` or `9092-9094`. */
+/** The requested and the actual broker ports, each formatted as `9092` or `9092-9094`. */
 export interface PortMove {
   readonly from: string
   readonly to: string

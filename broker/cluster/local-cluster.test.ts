@@ -95,7 +95,7 @@ describe('the supervisor', () => {
   describe('with an existing data directory', () => {
     const createOpener = (name: string, folders: readonly string[]) => {
       for (const folder of folders) fs.mkdirSync(path.join(dataDir, name, folder), { recursive: true })
-      return (form: { controllers?: number; combined?: boolean; brokers?: number } = {}) =>
+      return (layout: { controllers?: number; combined?: boolean; brokers?: number } = {}) =>
         openLocalCluster({
           brokers: 3,
           port: 0,
@@ -103,7 +103,7 @@ describe('the supervisor', () => {
           dataDir: path.join(dataDir, name),
           ephemeral: false,
           profile: 'kafka',
-          ...form,
+          ...layout,
         })
     }
     const rolesOf = async (cluster: ReturnType<typeof openLocalCluster>) => {
@@ -121,7 +121,7 @@ describe('the supervisor', () => {
     ]
     const COMBINED = ['1 combined', '2 combined', '3 combined']
 
-    it('starts with the stored controllers and rejects other options', async () => {
+    it('reuses the stored controller layout and rejects options that conflict with it', async () => {
       const openCluster = createOpener('own', ['node-1', 'node-2', 'node-101', 'node-102', 'node-103'])
       expect(await rolesOf(openCluster())).toEqual(DEDICATED_ROLES)
       expect(await rolesOf(openCluster({ controllers: 3, combined: false }))).toEqual(DEDICATED_ROLES)
@@ -129,7 +129,7 @@ describe('the supervisor', () => {
         'separate controllers: open it with --controllers 3, or omit --combined and --controllers.'
       expect(() => openCluster({ controllers: 1 })).toThrow(solution)
       expect(() => openCluster({ combined: true })).toThrow(solution)
-      expect(await rolesOf(openCluster())).toEqual(DEDICATED_ROLES) // the error has unlocked the directory
+      expect(await rolesOf(openCluster())).toEqual(DEDICATED_ROLES) // the failed attempts did not leave the directory locked
     })
 
     it('keeps the combined nodes', async () => {

@@ -90,7 +90,7 @@ export class LocalCluster {
     return this.directory.description.clusterId
   }
 
-  /** Time from the last start until all brokers served requests. Null until then. */
+  /** How long the last start took until all brokers were ready. Null until the first start has finished. */
   get readyMs(): number | null {
     return this.#readyMs
   }
@@ -220,7 +220,7 @@ export class LocalCluster {
       throw new NodeStartError('TOO_MANY_BROKERS', `A local cluster has at most ${MAX_BROKERS} brokers`)
     }
     const node = this.#addNode(nodeId, 'broker')
-    if (this.#removal?.nodeId === nodeId) this.#removal = null // the last removal was for another broker with the same id
+    if (this.#removal?.nodeId === nodeId) this.#removal = null // forget the removal of the previous broker with this id
     try {
       await node.start().catch(async (error: unknown) => {
         if (!(error instanceof NodeStartError) || error.code !== 'ADDRESS_IN_USE') throw error
@@ -235,7 +235,7 @@ export class LocalCluster {
     return nodeId
   }
 
-  /** The broker removal in progress, or else the last one. Cleared when the broker id is reused. */
+  /** The broker removal in progress, or the most recent one. Cleared when the broker id is reused. */
   get removal(): BrokerRemoval | null {
     return this.#removal
   }
@@ -358,7 +358,7 @@ export class LocalCluster {
 
   /**
    * Selects ports for the voters, because each voter must know the ports of the other voters. A single dedicated
-   * controller selects a free port.
+   * controller needs no port in advance: it binds to any free port.
    */
   async #selectVoterPorts(): Promise<void> {
     const withoutPort = this.controllers.filter(({ quorumPort }) => quorumPort === 0)
@@ -393,7 +393,7 @@ export class LocalCluster {
     if (this.#activeRemoval !== null) {
       throw new NodeStartError(
         'BUSY',
-        `Broker ${this.#activeRemoval.nodeId} is being removed. Wait for the end, or cancel the removal`,
+        `Broker ${this.#activeRemoval.nodeId} is being removed. Wait until the removal has finished, or cancel it`,
       )
     }
     if (!this.brokers.some((broker) => broker !== node && broker.state === 'running')) {
@@ -419,7 +419,10 @@ export class LocalCluster {
     this.directory.storeBrokers(this.options.brokerCount, ids)
   }
 
-  /** True if the quorum leader has fenced a running broker. Ignores reports that are older than the last state change. */
+  /**
+   * True if the quorum leader has fenced a running broker. Ignores leader reports from before the broker's last state
+   * change.
+   */
   isFenced(nodeId: number): boolean {
     const { isBroker, state, sinceMs } = this.#node(nodeId)
     if (!isBroker || state !== 'running') return false
@@ -463,7 +466,7 @@ export class LocalCluster {
   #storePorts(wantedPort: number): void {
     if (!this.#canChangePorts) return
     if (this.#port !== wantedPort) {
-      const move = { from: this.#portsFrom(wantedPort), to: this.#portsFrom(this.#port) }
+      const move = { from: this.#formatPortRange(wantedPort), to: this.#formatPortRange(this.#port) }
       this.#warn('the configured ports are in use; the brokers use other ports', { ...move })
       this.options.onPortsMoved?.(move)
     }
@@ -475,7 +478,7 @@ export class LocalCluster {
     }
   }
 
-  #portsFrom(first: number): string {
+  #formatPortRange(first: number): string {
     const last = first + this.options.brokerCount - 1
     return last === first ? `${first}` : `${first}-${last}`
   }

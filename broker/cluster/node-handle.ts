@@ -27,7 +27,7 @@ export const START_TIMEOUT_MS = 60 * SECOND_MS
 export const STOP_TIMEOUT_MS = 15 * SECOND_MS
 
 /**
- * Delays before the restarts of a crashed node. After the last restart has failed, the state remains
+ * Backoff before each successive restart of a crashed node. If the last attempt also fails, the state remains
  * `failed`.
  */
 const RESTART_DELAYS_MS = [500, 2 * SECOND_MS, 5 * SECOND_MS, 15 * SECOND_MS, 30 * SECOND_MS] as const
@@ -36,7 +36,7 @@ const RESTART_DELAYS_MS = [500, 2 * SECOND_MS, 5 * SECOND_MS, 15 * SECOND_MS, 30
 const STABLE_AFTER_MS = 60 * SECOND_MS
 
 /**
- * The error of a node that has not started, or of a rejected action. The worker sets `code`, for example
+ * Thrown when a node fails to start or when the supervisor rejects an action. The worker sets `code`, for example
  * ADDRESS_IN_USE, STORAGE or INTERNAL.
  */
 export class NodeStartError extends Error {
@@ -109,7 +109,7 @@ export class NodeHandle {
     return this.role !== 'broker'
   }
 
-  /** Port for the other voters; 0 while it is unknown. */
+  /** The port to which the other voters connect; 0 while it is unknown. */
   get quorumPort(): number {
     return this.role === 'combined' ? this.controllerPort : this.port
   }
@@ -141,7 +141,7 @@ export class NodeHandle {
   async start(): Promise<void> {
     this.#cancelRestart()
     this.isKilled = false
-    if (this.state === 'stopping' || this.state === 'failed') await this.#untilEnded()
+    if (this.state === 'stopping' || this.state === 'failed') await this.#waitForShutdown()
     this.unfreeze()
     if (this.state === 'running') return
     if (this.state === 'starting' && this.#whenReady !== null) return this.#whenReady.promise
@@ -176,7 +176,7 @@ export class NodeHandle {
       await this.#terminate()
       return
     }
-    if (this.state === 'stopping') return this.#untilEnded() // another caller has called stop or kill
+    if (this.state === 'stopping') return this.#waitForShutdown() // another caller has called stop or kill
     const wasRunning = this.state === 'running'
     this.#setState('stopping')
     this.#whenReady?.reject(new NodeStartError('STOPPED', `Node ${this.nodeId} was stopped`))
@@ -233,7 +233,7 @@ export class NodeHandle {
   }
 
   /** Resolves when no shutdown is pending. */
-  async #untilEnded(): Promise<void> {
+  async #waitForShutdown(): Promise<void> {
     if (this.#hostInShutdown !== null) await this.#whenExited.promise
   }
 
@@ -316,11 +316,11 @@ export class NodeHandle {
         this.error ?? `Node ${this.nodeId} ended unexpectedly (exit code ${code})`,
       ),
     )
-    // A killed process is not restarted automatically. The broker behaves as if it ran on a separate host.
+    // Only threads are restarted automatically. A process that was killed from outside stays down, like a real broker.
     if (wasRunning && this.#options.isolation === 'thread') this.#scheduleRestart(ranMs)
   }
 
-  /** Writes a log line for the node, because the node cannot write it. */
+  /** Logs on behalf of the node, for events that the node cannot log itself, such as a crash. */
   #log(message: string, fields: LogRecord['fields']): void {
     const timeMs = this.#options.clock.nowMs()
     this.#options.onLog({ timeMs, level: 'warn', source: 'supervisor', message, fields })
@@ -333,7 +333,7 @@ export class NodeHandle {
     if (delayMs === undefined) return
     this.#cancelRestart = this.#options.clock.after(delayMs, () => {
       this.start().catch(() => {
-        if (this.state === 'failed') this.#scheduleRestart(0) // do not restart it after a stop
+        if (this.state === 'failed') this.#scheduleRestart(0) // retry after a failure, but not if the node was stopped in the meantime
       })
     })
   }

@@ -16,8 +16,7 @@ import {
 import { launchProcess, launchThread } from './launch.ts'
 
 /**
- * The kind of isolation. With `process`, other programs can stop and kill the node, like a broker on a
- * separate host.
+ * Whether a node runs in a worker thread or in its own process. External tools can send signals only to a process.
  */
 export type Isolation = 'thread' | 'process'
 

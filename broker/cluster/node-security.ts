@@ -46,18 +46,18 @@ export function usesSasl(protocol: SecurityProtocol): boolean {
 
 /** The security settings of a node. Kafka configs contain all other settings, for example `ssl.client.auth`. */
 export interface NodeSecurity {
-  /** The protocol of the first listener. The listener has the same name. */
+  /** The protocol of the first listener, which is also that listener's name. */
   readonly protocol: SecurityProtocol
   /** The other listeners of a broker. */
   readonly listeners: readonly ListenerSettings[]
   /** The listener of a broker that other brokers and internal clients use. */
   readonly interBroker: NodeListener
   readonly controller: NodeListener
-  /** The user of nodes and internal clients. */
+  /** The user that nodes and internal clients authenticate as. */
   readonly internal: {
     readonly username: string
     readonly password: string
-    /** Its key and certificate, and the CA that has signed only this certificate. Only if nodes use the protocol SSL. */
+    /** This user's key and certificate, and the dedicated CA that signed it. Set only if nodes connect over SSL. */
     readonly tls?: { readonly pem: string; readonly authority: string } | undefined
   }
   /** Passwords by user name. PLAIN accepts these users. The controller stores SCRAM credentials for them. */
@@ -70,7 +70,7 @@ export interface ClientSettings {
   readonly propertiesFile: string
   readonly username: string
   readonly password: string
-  /** The certificate of the CA in PEM format. */
+  /** The CA certificate in PEM format. */
   readonly authority: string
   /** The certificate and the key of the user in PEM format. */
   readonly certificate: string

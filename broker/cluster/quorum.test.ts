@@ -65,7 +65,7 @@ describe('hasQuorum and noControllerError', () => {
       ['running', 'frozen', 'stopped'],
       'Controllers 102, 103 are down or frozen. A broker can start only while a majority of the controllers is running. Start or unfreeze them first',
     ],
-  ] as const)('returns an error that names the stopped controllers and a solution: %j', (states, words) => {
-    expect(noControllerError(voters(...states))).toMatchObject({ code: 'NO_CONTROLLER', message: words })
+  ] as const)('returns an error that names the stopped controllers and a solution: %j', (states, message) => {
+    expect(noControllerError(voters(...states))).toMatchObject({ code: 'NO_CONTROLLER', message: message })
   })
 })

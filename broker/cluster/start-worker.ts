@@ -12,7 +12,7 @@ const STOP_TIMEOUT_MS = 10_000
 export interface RunningWorker {
   /** The message port to the service. The service holds the other end. */
   readonly port: MessagePort
-  /** Resolves when the thread has ended: with null after `stop()`, otherwise with an error. */
+  /** Resolves when the thread exits. The value is null after `stop()`, and the error after a crash. */
   readonly whenEnded: Promise<unknown>
   /** Stops the service and ends the thread. */
   stop(): Promise<void>

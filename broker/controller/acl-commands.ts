@@ -22,9 +22,9 @@ export function createAcls(
     const acl: Acl = { ...creation, patternType }
     const problem = findAclProblem(acl)
     if (problem !== null) return { errorCode: errorCode('INVALID_REQUEST'), errorMessage: problem }
-    const text = aclKey(acl)
-    if (!existing.has(text)) records.push({ type: 'AccessControlEntryRecord', id: newId(), ...acl })
-    existing.add(text)
+    const key = aclKey(acl)
+    if (!existing.has(key)) records.push({ type: 'AccessControlEntryRecord', id: newId(), ...acl })
+    existing.add(key)
     return SUCCESS
   })
   return { records, response }

@@ -21,7 +21,7 @@ import {
   recordsForLostDirectories,
 } from './elections.ts'
 
-/** Values of the fields in BrokerRegistrationChangeRecord. */
+/** Values of `fenced` and `inControlledShutdown` in BrokerRegistrationChangeRecord. */
 const SET_TRUE = 1
 const SET_FALSE = -1
 const UNCHANGED = 0
@@ -122,7 +122,7 @@ export function heartbeat(
     { broker, offlineLogDirs: request.offlineLogDirs },
     policy,
   )
-  // First, record the failed directories. The next heartbeat handles the other fields, based on the updated
+  // Failed directories take priority. Fencing and shutdown requests are handled in the next heartbeat, with the updated
   // image.
   if (offlineDirectoryRecords.length > 0)
     return { records: offlineDirectoryRecords, response: respond(broker.isFenced, false) }
@@ -181,8 +181,8 @@ function unfenceRecords(image: ClusterImage, broker: BrokerImage, policy: Electi
 }
 
 /**
- * Fences a broker for its controlled shutdown. Its leaderships move to other brokers. The response to the
- * next heartbeat then allows the shutdown.
+ * Fences a broker for its controlled shutdown. Its leaderships move to other brokers. The heartbeat response, sent
+ * after these records are committed, allows the shutdown.
  */
 function shutdownRecords(image: ClusterImage, broker: BrokerImage, policy: ElectionPolicy): MetadataRecord[] {
   if (broker.isFenced && broker.isInControlledShutdown) return []

@@ -56,7 +56,7 @@ export class BrokerSessions {
 
   /**
    * Returns true if this incarnation of the broker may still be running. In Kafka, a broker counts as running
-   * until its session expires. In Loupe, it counts as stopped as soon as its connection has ended, so that a
+   * until its session expires. In Loupe, it counts as stopped as soon as its heartbeat connection closes, so that a
    * killed broker can register again immediately.
    */
   isAlive(brokerId: number): boolean {

@@ -154,7 +154,7 @@ export function checkConfigLength(name: string, value: string): void {
 }
 
 /**
- * Returns the sources of the broker configs that topics inherit. Configs of a single broker are not included.
+ * Returns the sources of the broker configs that topics inherit. Per-broker overrides are not included.
  */
 export function brokerSources(
   image: ClusterImage,

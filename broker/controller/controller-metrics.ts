@@ -44,7 +44,7 @@ export class ControllerMetrics {
   }
 }
 
-/** The elections that a voter has seen. */
+/** Metrics of the quorum elections that this voter has seen. */
 export class ElectionMetrics {
   votedId: number | null = null
   leaderCount = 0

@@ -71,7 +71,7 @@ describe('a controller', () => {
     })
   })
 
-  it('elects the leader again when the only in-sync replica is online again', async () => {
+  it('re-elects the only in-sync replica when it comes back online', async () => {
     const fixture = await openController()
     const { controller } = fixture
     const epoch = await joinBroker(controller, 1, 'a')
@@ -96,7 +96,7 @@ describe('a controller', () => {
     expect(controller.image.brokers.get(1)).toMatchObject({ isFenced: true, isInControlledShutdown: true })
   })
 
-  it('allocates different producer ids after a restart', async () => {
+  it('does not reuse producer ids after a restart', async () => {
     const first = await openController()
     const epoch = await joinBroker(first.controller, 1)
     const allocate = (controller: typeof first.controller, brokerEpoch: number) =>
@@ -107,7 +107,7 @@ describe('a controller', () => {
     expect(secondBlock.firstProducerId).toBe(firstBlock.firstProducerId + PRODUCER_ID_BLOCK_SIZE)
   })
 
-  it('restores the image from its log in a later epoch', async () => {
+  it('rebuilds the metadata image from the log after a restart', async () => {
     const first = await openController()
     await joinBroker(first.controller, 1)
     await joinBroker(first.controller, 2)

@@ -1,8 +1,8 @@
 /**
  * The controller. Every controller applies the metadata log to its metadata image. The active controller also
  * runs commands, one after another. A command creates metadata records. Its response is sent after these
- * records are committed. Only replay changes the image. The broker sessions are not part of the image, so a
- * new active controller starts without sessions.
+ * records are committed. The image changes only when committed records are replayed. The broker sessions are not part
+ * of the image, so a new active controller starts without sessions.
  */
 
 import { assert } from '../base/assert.ts'
@@ -45,15 +45,18 @@ export interface ControllerSettings {
   /** broker.session.timeout.ms */
   readonly brokerSessionTimeoutMs: number
   /**
-   * Interval between elections that make the preferred replicas leaders again. Null disables these elections.
-   * leader.imbalance.check.interval.seconds
+   * Interval between automatic preferred leader elections (leader.imbalance.check.interval.seconds). Null disables
+   * them.
    */
   readonly leaderBalanceIntervalMs: number | null
   /** The Kafka release that determines the feature levels of a new cluster. */
   readonly release: KafkaRelease
   /** Static configs. They are the same on every node of the cluster. */
   readonly staticConfigs: ReadonlyMap<string, string>
-  /** SCRAM credentials of the configured users. The controller stores them unless a client has set others. */
+  /**
+   * SCRAM credentials of the configured users. The controller stores them, but does not overwrite credentials that an
+   * admin client has set.
+   */
   readonly initialCredentials: readonly UserScramCredentialRecord[]
 }
 
@@ -136,7 +139,7 @@ export class Controller implements QuorumListener {
     if (leaderBalanceIntervalMs !== null) {
       this.#timers.push(clock.every(leaderBalanceIntervalMs, () => this.#balanceLeaders()))
     }
-    this.#inBackground(
+    this.#submitInBackground(
       (image) => ({
         records: [
           ...initialFeatureRecords(image, this.settings.release),
@@ -210,7 +213,7 @@ export class Controller implements QuorumListener {
     this.image.lastEpoch = epoch
   }
 
-  #inBackground(decide: (image: ClusterImage) => Decision<null>, taskName: string): void {
+  #submitInBackground(decide: (image: ClusterImage) => Decision<null>, taskName: string): void {
     this.submit(decide).catch((error: unknown) =>
       this.#logger.warn(`${taskName} failed`, { error: describeError(error) }),
     )
@@ -219,14 +222,14 @@ export class Controller implements QuorumListener {
   #removeExpiredTokens(): void {
     if (this.image.security.tokens.size === 0) return
     const nowMs = this.#runtime.clock.nowMs()
-    this.#inBackground(
+    this.#submitInBackground(
       (image) => ({ records: expiredTokenRecords(image, nowMs), response: null }),
       'removing expired delegation tokens',
     )
   }
 
   #balanceLeaders(): void {
-    this.#inBackground(
+    this.#submitInBackground(
       (image) => ({ records: recordsForPreferredLeaders(image, this.policy()), response: null }),
       'balancing leaders',
     )
@@ -238,12 +241,18 @@ export class Controller implements QuorumListener {
       if (broker === undefined || broker.isFenced) continue
       this.metrics.expiredSessionCount += 1
       this.#logger.warn('broker session expired', { brokerId })
-      this.#inBackground((image) => fenceBroker(image, brokerId, this.policy()), `fencing broker ${brokerId}`)
+      this.#submitInBackground(
+        (image) => fenceBroker(image, brokerId, this.policy()),
+        `fencing broker ${brokerId}`,
+      )
     }
   }
 }
 
-/** A stored credential with the same salt and another key belongs to an earlier configured password. */
+/**
+ * A stored credential with the same salt but a different key is outdated: the configured password has changed since it
+ * was stored.
+ */
 function isMissingOrOutdated({ security }: ClusterImage, configured: UserScramCredentialRecord): boolean {
   const stored = security.credential(configured)
   return (

@@ -141,7 +141,7 @@ describe('the controller', () => {
     expect(partitionOf(cluster, 0).leaderId).toBe(1)
   })
 
-  it('elects another leader if a broker reports the replica in a directory that has failed', async () => {
+  it('elects another leader if a replica is assigned to a directory that has already failed', async () => {
     const cluster = await clusterOfTwo()
     await sendHeartbeat(cluster.controller, 1, { brokerEpoch: cluster.epochs[1], offlineLogDirs: [A1] })
     expect(new Set(partitionOf(cluster, 0).inSyncReplicas)).toEqual(new Set([1, 2]))

@@ -19,9 +19,9 @@ import { type ElectionPolicy, leaderCheck } from './elections.ts'
 import { partitionChangeRecords } from './partition-change.ts'
 
 /**
- * Records the log directories that a broker reports for its replicas. If a directory has failed since the
- * report, its replicas lose their leaderships and leave the in-sync replicas. @throws KafkaError
- * BROKER_ID_NOT_REGISTERED, STALE_BROKER_EPOCH.
+ * Records the log directories that a broker reports for its replicas. If a reported directory has already failed, its
+ * replicas lose their leaderships and leave the in-sync replicas. @throws KafkaError BROKER_ID_NOT_REGISTERED,
+ * STALE_BROKER_EPOCH.
  */
 export function assignReplicas(
   image: ClusterImage,
@@ -81,7 +81,7 @@ function assignmentRecords(
   const settings = policy(topic.name)
   const isLost = !isDirectoryOnline(broker, directoryId)
   const remainingIsr = before.inSyncReplicas.filter((replica) => replica !== brokerId)
-  const isOnlyInSyncReplica = remainingIsr.length === 0 && !settings.areEligibleReplicasKept
+  const isOnlyInSyncReplica = remainingIsr.length === 0 && !settings.isElrEnabled
   return partitionChangeRecords({
     topic,
     before,

@@ -225,7 +225,7 @@ class ElectionTranscript {
     return partition
   }
 
-  /** Each event needs a new policy, because a policy does not see later config changes. */
+  /** Each event needs a new policy, because a policy caches the topic settings. */
   get #policy() {
     return electionPolicy(this.#image, new Map())
   }

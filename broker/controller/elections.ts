@@ -18,15 +18,15 @@ import { type ElectionSettings, type PartitionChange, partitionChangeRecords } f
 export type ElectionPolicy = (topic: string) => ElectionSettings
 
 /**
- * Returns a policy that reads the election settings from the image, once per topic. Create a new policy for each
- * command, because a policy does not see later config changes.
+ * Returns a policy that reads each topic's election settings from the image and caches them. Create a new policy for
+ * each command, because the cache is not updated when configs change.
  */
 export function electionPolicy(
   image: ClusterImage,
   staticConfigs: ReadonlyMap<string, string>,
 ): ElectionPolicy {
   const settingsByTopic = new Map<string | null, ElectionSettings>()
-  const areEligibleReplicasKept = featureLevel(image, 'eligible.leader.replicas.version') > 0
+  const isElrEnabled = featureLevel(image, 'eligible.leader.replicas.version') > 0
   return (topic) => {
     const overrides = image.configs.get(CONFIG_RESOURCE.TOPIC, topic)
     const key = overrides.size === 0 ? null : topic // topics without overrides share their settings
@@ -34,7 +34,7 @@ export function electionPolicy(
     if (cachedSettings !== undefined) return cachedSettings
     const settings = {
       ...topicSettingsFrom(overrides, brokerSources(image, staticConfigs)),
-      areEligibleReplicasKept,
+      isElrEnabled,
     }
     settingsByTopic.set(key, settings)
     return settings
@@ -85,14 +85,14 @@ function recordsForLostReplicas(
     if (!before.inSyncReplicas.includes(brokerId) && before.leaderId !== brokerId) return null
     const settings = policy(topic.name)
     const remainingIsr = before.inSyncReplicas.filter((replica) => replica !== brokerId)
-    // The last in-sync replica remains in the ISR, except if it can become an eligible leader replica.
-    const isLast = remainingIsr.length === 0 && !settings.areEligibleReplicasKept
-    const requested = { inSyncReplicas: isLast ? before.inSyncReplicas : remainingIsr }
+    // Without eligible leader replicas (KIP-966), the last in-sync replica stays in the ISR.
+    const keepsLastIsrMember = remainingIsr.length === 0 && !settings.isElrEnabled
+    const requested = { inSyncReplicas: keepsLastIsrMember ? before.inSyncReplicas : remainingIsr }
     return { topic, before, requested, canLead, election: 'online', settings }
   })
 }
 
-/** Elects leaders for partitions without a leader after `brokerId` has become available. */
+/** Elects leaders for the offline partitions of `brokerId`, which has just become available. */
 export function recordsForAvailableBroker(
   image: ClusterImage,
   brokerId: number,

@@ -8,11 +8,11 @@ import type { Controller } from './controller.ts'
 import { updateFeatures } from './feature-commands.ts'
 
 const { UPGRADE, SAFE_DOWNGRADE, UNSAFE_DOWNGRADE } = UPGRADE_TYPE
-const ALL_FAIL = 'The update failed for all features since the following feature had an error: '
+const ERROR_PREFIX = 'The update failed for all features since the following feature had an error: '
 
 type Change = readonly [feature: string, level: number, upgradeType?: number]
 
-/** Returns NONE for a valid update. Otherwise, returns the name and the message of the error. */
+/** Returns NONE for a valid update, and otherwise the error message without its common prefix. */
 async function change(controller: Controller, changes: readonly Change[], validateOnly = false) {
   try {
     await controller.submit((image) =>
@@ -33,7 +33,7 @@ async function change(controller: Controller, changes: readonly Change[], valida
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error
     expect(error.errorName).toBe('INVALID_UPDATE_VERSION')
-    return error.message.replace(ALL_FAIL, '')
+    return error.message.replace(ERROR_PREFIX, '')
   }
 }
 
@@ -80,7 +80,7 @@ describe('the controller', () => {
       'Invalid update version 1 for feature bogus.version. Local controller 101 does not support this feature.',
     ],
     [
-      'a downgrade with the upgrade type of an upgrade',
+      'a lower level with the upgrade type UPGRADE',
       ['transaction.version', 1],
       "Invalid update version 1 for feature transaction.version. Can't downgrade the version of this feature without setting the upgrade type to either safe or unsafe downgrade.",
     ],

@@ -13,16 +13,16 @@ import type { MetadataRecord } from '../wire/metadata-record.ts'
 import type { Decision } from './decision.ts'
 
 /**
- * Levels of metadata.version that have added or changed metadata records. A downgrade to a level below them
- * can lose metadata.
+ * Levels of metadata.version that have added or changed metadata records. A downgrade past one of these levels can lose
+ * metadata.
  */
 const METADATA_CHANGING_LEVELS: readonly number[] = [7, 8, 11, 13, 14, 15, 17, 23]
 
 const UPGRADE_TYPES: ReadonlySet<number> = new Set(Object.values(UPGRADE_TYPE))
 
 /**
- * Returns records for the feature levels that the metadata log does not contain: in a new cluster, or after
- * an update of Loupe that adds a feature.
+ * Returns records that initialize the features missing from the metadata log. Features are missing in a new cluster,
+ * and after a Loupe update that adds one.
  */
 export function initialFeatureRecords(image: ClusterImage, release: KafkaRelease): MetadataRecord[] {
   const records = FEATURES.filter(({ name }) => !image.features.has(name)).flatMap(({ name, min, max }) => {
@@ -68,25 +68,25 @@ function checkUpdate(
   context: { readonly controllerId: number; readonly proposed: ReadonlyMap<string, number> },
 ): void {
   const { feature: name, maxVersionLevel: level, upgradeType } = update
-  const updateError = (reason: string): never => {
+  const rejectUpdate = (reason: string): never => {
     throw updateFailedError(`Invalid update version ${level} for feature ${name}. ${reason}`)
   }
-  if (!UPGRADE_TYPES.has(upgradeType)) updateError('The controller does not support the given upgrade type.')
-  if (level < 0) updateError('A feature version cannot be less than 0.')
+  if (!UPGRADE_TYPES.has(upgradeType)) rejectUpdate('The controller does not support the given upgrade type.')
+  if (level < 0) rejectUpdate('A feature version cannot be less than 0.')
   const reason = findUnsupportedNode(image, { name, level, controllerId: context.controllerId })
-  if (reason !== null) updateError(reason)
+  if (reason !== null) rejectUpdate(reason)
   const current = image.features.get(name) ?? 0
   const isUpgrade = upgradeType === UPGRADE_TYPE.UPGRADE
   if (level < current && isUpgrade) {
-    updateError(
+    rejectUpdate(
       "Can't downgrade the version of this feature without setting the upgrade type to either safe or unsafe downgrade.",
     )
   }
-  if (level > current && !isUpgrade) updateError("Can't downgrade to a newer version.")
+  if (level > current && !isUpgrade) rejectUpdate("Can't downgrade to a newer version.")
   if (name === 'metadata.version') return checkMetadataDowngrade(current, level, upgradeType)
   const requires = FEATURES.find((feature) => feature.name === name)?.requires
   if (requires !== undefined && level > 0 && (context.proposed.get(requires.name) ?? 0) < requires.level) {
-    updateError(
+    rejectUpdate(
       `${name} could not be set to ${level} because it depends on ${requires.name} level ${requires.level}`,
     )
   }
@@ -99,7 +99,7 @@ function findUnsupportedNode(
 ): string | null {
   const { name, level, controllerId } = requested
   const reasonOf = (node: string, range: { readonly min: number; readonly max: number } | undefined) => {
-    // Nodes that do not know the feature support level 0.
+    // A node that does not know the feature supports only level 0.
     if (range === undefined) return level === 0 ? null : `${node} does not support this feature.`
     if (level === 0 && range.min <= 1 && name !== 'metadata.version') return null
     if (level >= range.min && level <= range.max) return null

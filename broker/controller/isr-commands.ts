@@ -16,7 +16,7 @@ import type { Decision } from './decision.ts'
 import { type ElectionPolicy, leaderCheck } from './elections.ts'
 import { partitionChangeRecords } from './partition-change.ts'
 
-/** The broker epoch in requests that do not contain a broker epoch. */
+/** Placeholder for request versions without broker epochs. It matches every epoch. */
 const ANY_EPOCH = -1
 
 /**

@@ -1,11 +1,11 @@
 /**
  * Decides when to write a snapshot of the metadata log, and where to truncate the start of the log. A
  * snapshot is written after a configured number of bytes or after a configured time. After a snapshot, the
- * log starts at the end of the previous snapshot. Replicas that are slightly behind can then continue without
- * a snapshot.
+ * log starts at the end of the previous snapshot. Replicas that are slightly behind can then catch up from the log
+ * instead of downloading a snapshot.
  *
- * Invariant: the log never starts after the end of the newest snapshot. A crash between two steps is safe,
- * because of their order: sync the snapshot, truncate the log, delete the old snapshot.
+ * Invariant: the log never starts after the end of the newest snapshot. The steps run in this order, so that a crash
+ * between them is safe: sync the snapshot, truncate the log, delete the old snapshot.
  */
 import { assert } from '../base/assert.ts'
 import { describeError, type Logger } from '../base/logger.ts'

@@ -1,7 +1,7 @@
 /**
- * Creates the record for a change of one partition. It applies Kafka's rules in Kafka's order: complete a
- * reassignment, keep eligible leader replicas (KIP-966), and elect a leader. The functions are pure: they
- * return a record and do not change the image.
+ * Creates the record for a change of one partition. It follows the same steps as Kafka's PartitionChangeBuilder:
+ * complete a reassignment, update the eligible leader replicas (KIP-966), and elect a leader. The functions are pure:
+ * they return a record and do not change the image.
  */
 
 import { LEADER_UNCHANGED } from '../metadata/replay.ts'
@@ -20,7 +20,7 @@ export interface ElectionSettings {
   readonly minInSyncReplicas: number
   readonly isUncleanLeaderElectionEnabled: boolean
   /** True if the feature eligible.leader.replicas.version is enabled. */
-  readonly areEligibleReplicasKept: boolean
+  readonly isElrEnabled: boolean
 }
 
 /** A requested change of a partition, and the information that an election needs. */
@@ -42,7 +42,7 @@ export interface PartitionChange {
   readonly settings: ElectionSettings
 }
 
-/** The partition while the change is applied. */
+/** A mutable copy of the partition, to which the change is applied step by step. */
 interface ChangedPartition {
   replicas: readonly number[]
   /** The log directories before the change. */
@@ -71,15 +71,15 @@ export function partitionChangeRecords(change: PartitionChange): MetadataRecord[
     type: 'PartitionChangeRecord',
     topicId: change.topic.topicId,
     partitionId: before.partition,
-    isr: changedList(before.inSyncReplicas, target.inSyncReplicas),
+    isr: listIfChanged(before.inSyncReplicas, target.inSyncReplicas),
     leader: isSameLeader ? LEADER_UNCHANGED : target.leaderId,
-    replicas: changedList(before.replicas, target.replicas),
-    addingReplicas: changedList(before.addingReplicas, target.addingReplicas),
-    removingReplicas: changedList(before.removingReplicas, target.removingReplicas),
-    eligibleLeaderReplicas: changedList(before.eligibleLeaderReplicas, target.eligibleLeaderReplicas),
-    lastKnownElr: changedList(before.lastKnownLeaders, target.lastKnownLeaders),
+    replicas: listIfChanged(before.replicas, target.replicas),
+    addingReplicas: listIfChanged(before.addingReplicas, target.addingReplicas),
+    removingReplicas: listIfChanged(before.removingReplicas, target.removingReplicas),
+    eligibleLeaderReplicas: listIfChanged(before.eligibleLeaderReplicas, target.eligibleLeaderReplicas),
+    lastKnownElr: listIfChanged(before.lastKnownLeaders, target.lastKnownLeaders),
     leaderRecoveryState: -1,
-    directories: changedList(before.directories, directories),
+    directories: listIfChanged(before.directories, directories),
   }
   const isEmpty =
     isSameLeader &&
@@ -106,12 +106,12 @@ function completeReassignment(target: ChangedPartition): void {
 }
 
 /**
- * If the ISR is smaller than min.insync.replicas, no write with acks=all is acknowledged. A replica that
- * leaves such an ISR therefore has all acknowledged records.
+ * While the ISR is smaller than min.insync.replicas, no write with acks=all is acknowledged. A replica that drops out
+ * of such an ISR therefore still has all acknowledged records, and remains eligible as leader.
  */
 function updateEligibleReplicas(target: ChangedPartition, { before, settings }: PartitionChange): void {
   const minInSync = Math.min(settings.minInSyncReplicas, target.replicas.length)
-  if (target.inSyncReplicas.length >= minInSync || !settings.areEligibleReplicasKept) {
+  if (target.inSyncReplicas.length >= minInSync || !settings.isElrEnabled) {
     target.eligibleLeaderReplicas = []
     target.lastKnownLeaders = []
     return
@@ -126,7 +126,7 @@ function updateEligibleReplicas(target: ChangedPartition, { before, settings }: 
 }
 
 function electLeader(target: ChangedPartition, change: PartitionChange): void {
-  const canLead = directoryCheck(change)
+  const canLead = replicaLeaderCheck(change)
   const isValid = (replica: number) =>
     canLead(replica) &&
     target.replicas.includes(replica) &&
@@ -144,12 +144,12 @@ function electLeader(target: ChangedPartition, change: PartitionChange): void {
 }
 
 /**
- * Returns a replica that may not have all acknowledged records. This is possible only if the topic allows
- * unclean elections, or if no other replica can ever become the leader.
+ * Selects a leader that might lack acknowledged records: any live replica if unclean elections are allowed, or else the
+ * last known leader if both the ISR and the eligible leader replicas are empty.
  */
 function selectUncleanLeader(target: ChangedPartition, change: PartitionChange): number | undefined {
   const { election, settings } = change
-  const canLead = directoryCheck(change)
+  const canLead = replicaLeaderCheck(change)
   const isAllowed = settings.isUncleanLeaderElectionEnabled || election === 'unclean'
   if (isAllowed) {
     const anyReplica = target.replicas.find(canLead)
@@ -165,8 +165,8 @@ function selectUncleanLeader(target: ChangedPartition, change: PartitionChange):
   return hasNoCandidate && lastKnown !== undefined && canLead(lastKnown) ? lastKnown : undefined
 }
 
-/** Returns a function that checks whether a replica can lead from its directory. */
-function directoryCheck({ before, requested, canLead }: PartitionChange): (replica: number) => boolean {
+/** Returns a function that checks whether a replica's broker is active and its log directory is online. */
+function replicaLeaderCheck({ before, requested, canLead }: PartitionChange): (replica: number) => boolean {
   const directories = requested?.directories ?? before.directories
   return (replica) => canLead(replica, directoryOf({ replicas: before.replicas, directories }, replica))
 }
@@ -179,7 +179,7 @@ function setLeader(target: ChangedPartition, leaderId: number): void {
   target.lastKnownLeaders = []
 }
 
-function changedList<Value>(before: readonly Value[], after: readonly Value[]): Value[] | null {
+function listIfChanged<Value>(before: readonly Value[], after: readonly Value[]): Value[] | null {
   const isSame = before.length === after.length && before.every((value, index) => value === after[index])
   return isSame ? null : [...after]
 }

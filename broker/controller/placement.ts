@@ -17,9 +17,9 @@ export interface PlacementRequest {
 
 /**
  * Returns the list of replicas for each partition. The first replica is the preferred leader. The leaders are
- * assigned round-robin, starting with a random broker. Consecutive partitions have different followers. If a
- * broker fails, its partitions then get leaders on several brokers. @throws KafkaError
- * INVALID_REPLICATION_FACTOR if there are fewer brokers than replicas.
+ * assigned round-robin, starting with a random broker. The choice of followers varies, so that a failed broker's
+ * leaderships are spread over several brokers. @throws KafkaError INVALID_REPLICATION_FACTOR if there are fewer brokers
+ * than replicas.
  */
 export function placeReplicas(request: PlacementRequest): number[][] {
   const { replicationFactor, partitionCount, random } = request

@@ -1,11 +1,11 @@
 /**
- * Runs the metadata quorum on this node. It runs the effects that `Raft` returns: it writes the log and the
- * vote file, sets timers and sends requests to the other voters. The controller appends records to the quorum
- * and receives committed records from it.
+ * Runs the metadata quorum on this node. `Raft` does no I/O and returns a list of actions ("effects") instead. This
+ * class executes them: it writes the log and the vote file, sets timers and sends requests to the other voters. The
+ * controller appends records to the quorum and receives committed records from it.
  *
- * Invariants: the vote file is written before the vote is sent to another node. Committed records are
- * delivered once and in order. An append resolves after its records are delivered, or rejects with
- * NOT_CONTROLLER. A snapshot replaces all records below its end offset.
+ * Invariants: the vote file is written before the vote is sent to another node. Committed records are delivered to the
+ * controller once and in order. An append resolves after its records are delivered, or rejects with NOT_CONTROLLER. A
+ * snapshot replaces all records below its end offset.
  *
  * This file is long, because the effects must run in order, in one place.
  */
@@ -41,7 +41,7 @@ const LOAD_CHUNK_BYTES = 4 * MIB
 /** Maximum time to wait for the other voters when the leader shuts down. */
 const RESIGN_TIMEOUT_MS = SECOND_MS
 
-/** Callbacks of the controller, called in order. */
+/** The controller's callbacks. The driver calls them in log order. */
 export interface QuorumListener {
   /** Receives committed records. */
   onCommitted(records: readonly OffsetMetadataRecord[]): void
@@ -96,11 +96,11 @@ export class QuorumDriver {
   #startupSnapshot: LoadedSnapshot | null
   #listener: QuorumListener | null = null
   #pending: PendingAppend[] = []
-  #deliveredEnd: number
+  #deliveredEndOffset: number
   #lastRecord = { epoch: 0, timestampMs: 0 }
   #activeEpoch: number | null = null
-  /** Offset of the first record of this node's epoch. */
-  #epochOffset = 0
+  /** Offset of the first record that this node appended as the leader of the current epoch. */
+  #epochStartOffset = 0
   #isSyncing = false
   #cancelTimer: CancelTimer = () => {}
   #cancelSnapshots: CancelTimer = () => {}
@@ -123,8 +123,8 @@ export class QuorumDriver {
     )
     this.#startupSnapshot = this.store.load(logger)
     if (this.#startupSnapshot !== null) startLogAtSnapshot(log, this.#startupSnapshot.id)
-    this.#deliveredEnd = this.#startupSnapshot?.id.endOffset ?? 0
-    if (log.logStartOffset > this.#deliveredEnd) {
+    this.#deliveredEndOffset = this.#startupSnapshot?.id.endOffset ?? 0
+    if (log.logStartOffset > this.#deliveredEndOffset) {
       throw new KafkaError('KAFKA_STORAGE_ERROR', `${log.directory} has no snapshot for the start of its log`)
     }
     this.#raft = new Raft({
@@ -133,13 +133,13 @@ export class QuorumDriver {
       random: runtime.random,
       ...options.timers,
       log: () => ({ endOffset: log.logEndOffset, lastEpoch: Math.max(0, log.latestLeaderEpoch) }),
-      syncedEnd: () => log.acknowledgeableEnd,
+      syncedEnd: () => log.acknowledgeableEndOffset,
       vote: readVote(runtime.disk, log.directory) ?? {
         epoch: Math.max(0, log.latestLeaderEpoch),
         votedFor: null,
         leaderId: null,
       },
-      highWatermark: this.#deliveredEnd,
+      highWatermark: this.#deliveredEndOffset,
       nowMs: this.#nowMs,
     })
     this.#follower = new QuorumFollower({
@@ -153,7 +153,7 @@ export class QuorumDriver {
       logger,
       stopped: this.#stopped.signal,
       runEffects: (effects) => this.#runEffects(effects),
-      deliveredEnd: () => this.#deliveredEnd,
+      deliveredEnd: () => this.#deliveredEndOffset,
       deliverSnapshot: (snapshot) => this.#deliverSnapshot(snapshot),
       handleError: (error, message) => this.#handleError(error, message),
     })
@@ -233,7 +233,7 @@ export class QuorumDriver {
     return this.#raft.observers(this.#nowMs)
   }
 
-  /** Decides how to respond to the fetch position of a replica. */
+  /** Checks a replica's fetch offset and epoch: the replica can continue, must truncate, or needs a snapshot. */
   checkFetchPosition(requested: FetchPosition): FetchPositionCheck {
     const { log, store } = this
     const idOf = (id: SnapshotId | null) => (id === null ? null : { ...id })
@@ -361,13 +361,13 @@ export class QuorumDriver {
   }
 
   /**
-   * Appends a record for the new epoch. When this record is committed, all earlier records are also
+   * Appends a no-op record at the start of the new epoch. When this record is committed, all earlier records are also
    * committed.
    */
   #startEpoch(epoch: number): void {
     this.#options.logger.info('this controller leads the quorum', { epoch })
     const batch = encodeMetadataBatch([{ type: 'NoOpRecord' }], this.#options.runtime.clock.nowMs())
-    this.#epochOffset = this.log.appendAsLeader(batch, {
+    this.#epochStartOffset = this.log.appendAsLeader(batch, {
       leaderEpoch: epoch,
       origin: 'coordinator',
     }).lastOffset
@@ -390,7 +390,7 @@ export class QuorumDriver {
   }
 
   /**
-   * Syncs the log. The leader counts its own records for the majority only after the sync. One sync includes
+   * Syncs the log. The leader's own copy of a record counts towards the majority only after the sync. One sync includes
    * all earlier appends.
    */
   async #sync(): Promise<void> {
@@ -411,23 +411,23 @@ export class QuorumDriver {
 
   #commit(highWatermark: number): void {
     this.log.advanceHighWatermark(Math.min(highWatermark, this.log.logEndOffset))
-    while (this.#deliveredEnd < highWatermark) {
+    while (this.#deliveredEndOffset < highWatermark) {
       const { records } = this.log.read({
-        fetchOffset: this.#deliveredEnd,
+        fetchOffset: this.#deliveredEndOffset,
         maxBytes: LOAD_CHUNK_BYTES,
         upperBoundOffset: highWatermark,
         minOneMessage: true,
       })
-      const decoded = decodeMetadataBatches(records, this.#deliveredEnd)
+      const decoded = decodeMetadataBatches(records, this.#deliveredEndOffset)
       const last = decoded.at(-1)
       assert(last !== undefined, 'the committed log can be read')
-      this.#deliveredEnd = last.offset + 1
+      this.#deliveredEndOffset = last.offset + 1
       this.#lastRecord = last
       this.#snapshots.addCommittedBytes(records.length)
       this.#listener?.onCommitted(decoded)
     }
     this.#snapshotIfDue()
-    if (this.isLeader && this.#activeEpoch === null && highWatermark > this.#epochOffset) {
+    if (this.isLeader && this.#activeEpoch === null && highWatermark > this.#epochStartOffset) {
       this.#activeEpoch = this.epoch
       this.#listener?.onActive(this.epoch)
     }
@@ -443,14 +443,14 @@ export class QuorumDriver {
     const { epoch, timestampMs } = this.#lastRecord
     this.#snapshots.take(
       listener.snapshotRecords(),
-      { endOffset: this.#deliveredEnd, epoch, timestampMs },
+      { endOffset: this.#deliveredEndOffset, epoch, timestampMs },
       { monotonicMs: this.#nowMs, wallMs: this.#options.runtime.clock.nowMs() },
     )
   }
 
   /** Delivers a snapshot to the controller. */
   #deliverSnapshot(snapshot: LoadedSnapshot): void {
-    this.#deliveredEnd = snapshot.id.endOffset
+    this.#deliveredEndOffset = snapshot.id.endOffset
     this.#lastRecord = { epoch: snapshot.id.epoch, timestampMs: this.#options.runtime.clock.nowMs() }
     this.#listener?.onSnapshot(snapshot)
   }
@@ -475,7 +475,7 @@ export class QuorumDriver {
     await Promise.race([Promise.all(notifications), delay(this.#options.runtime.clock, RESIGN_TIMEOUT_MS)])
   }
 
-  /** Logs errors that other nodes cause. Any other error is a bug. */
+  /** Logs a KafkaError, which comes from another node. Any other error is a bug and is fatal. */
   #handleError(error: unknown, message: string): void {
     if (error instanceof KafkaError) this.#options.logger.debug(message, { error: describeError(error) })
     else this.#options.onFatal(error)

@@ -1,7 +1,7 @@
 /**
  * The follower side of a voter. It fetches from the leader and truncates the log where it diverges. If the
- * leader's log no longer contains the next offset, it loads a snapshot. Invariants: delivered records are
- * never truncated. Responses of previous leaders are ignored.
+ * leader's log no longer contains the next offset, it loads a snapshot. Invariants: records that the controller has
+ * received are never truncated. Responses of previous leaders are ignored.
  */
 import { assert } from '../base/assert.ts'
 import { type Clock, delay } from '../base/clock.ts'
@@ -15,10 +15,10 @@ import { KafkaError } from '../wire/kafka-error.ts'
 import type { FetchedMetadata, QuorumPeers } from './quorum-peers.ts'
 import type { LoadedSnapshot, SnapshotStore } from './snapshot-store.ts'
 
-/** Maximum wait of a fetch at the leader. It must be much shorter than the fetch timeout. */
+/** Maximum time that the leader may hold a fetch (long poll). It must be much shorter than the fetch timeout. */
 const MAX_FETCH_WAIT_MS = 500
 
-/** Backoff after a failed fetch. controller.quorum.retry.backoff.ms */
+/** Backoff after a failed fetch, like controller.quorum.retry.backoff.ms. */
 const RETRY_BACKOFF_MS = 20
 
 /** The parts of the quorum driver that the follower uses. */
@@ -149,7 +149,7 @@ export class QuorumFollower {
 
   #pause(): Promise<void> {
     const { clock, stopped } = this.#options
-    return delay(clock, RETRY_BACKOFF_MS, stopped).catch(() => {}) // stopped
+    return delay(clock, RETRY_BACKOFF_MS, stopped).catch(() => {}) // the delay rejects only when the driver stops
   }
 
   #untilWoken(): Promise<void> {
@@ -169,9 +169,9 @@ export function epochEndIn(log: PartitionLog, epoch: number) {
 }
 
 /**
- * Resets the log to the snapshot's end offset if the log is behind the snapshot or diverges from it. Deletes all
- * records, because the snapshot contains them. This is necessary if the snapshot came from another node, or if records
- * were lost in a power failure.
+ * Resets the log to the snapshot's end offset if the log is behind the snapshot or diverges from it. The reset deletes
+ * all records, because the snapshot replaces them. This happens when the snapshot came from another node, or when a
+ * power failure lost records.
  */
 export function startLogAtSnapshot(log: PartitionLog, id: SnapshotId): void {
   const isBehind = log.logEndOffset < id.endOffset

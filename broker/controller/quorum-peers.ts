@@ -17,7 +17,7 @@ const REQUEST_TIMEOUT_MS = 2 * SECOND_MS
 
 const MAX_FETCH_BYTES = 8 * 1024 * 1024
 
-/** The leader's response to a fetch of a voter. */
+/** The leader's response to a voter's fetch. */
 export type FetchedMetadata =
   | { readonly type: 'records'; readonly records: Buffer; readonly highWatermark: number }
   | { readonly type: 'diverging'; readonly epoch: number; readonly endOffset: number }
@@ -49,7 +49,7 @@ export interface QuorumPeers {
 export interface TcpQuorumPeersOptions {
   readonly nodeId: number
   readonly clusterId: string
-  /** Connections for requests to which the receiver responds immediately. */
+  /** Connections for requests that are answered immediately. */
   readonly channels: BrokerChannels
   /** Connections for fetches. The leader can delay its response to a fetch (long poll). */
   readonly fetchChannels: BrokerChannels
@@ -90,10 +90,10 @@ export class TcpQuorumPeers implements QuorumPeers {
       },
     })
     const partition = response.topics[0]?.partitions[0]
-    checkCode(response.errorCode)
+    throwOnErrorCode(response.errorCode)
     if (partition === undefined)
       throw new KafkaError('INVALID_REQUEST', 'The response of a Vote request has no partition')
-    checkCode(partition.errorCode)
+    throwOnErrorCode(partition.errorCode)
     return {
       epoch: partition.leaderEpoch,
       leaderId: partition.leaderId < 0 ? null : partition.leaderId,
@@ -116,7 +116,7 @@ export class TcpQuorumPeers implements QuorumPeers {
         ],
       },
     })
-    checkCode(response.errorCode)
+    throwOnErrorCode(response.errorCode)
   }
 
   async endQuorumEpoch(voterId: number, epoch: number): Promise<void> {
@@ -166,17 +166,17 @@ export class TcpQuorumPeers implements QuorumPeers {
         ],
       },
     })
-    checkCode(response.errorCode)
+    throwOnErrorCode(response.errorCode)
     const partition = response.responses[0]?.partitions[0]
     if (partition === undefined)
       throw new KafkaError('INVALID_REQUEST', 'The response of a Fetch request has no partition')
     const { currentLeader, divergingEpoch, snapshotId } = partition
     const error = errorNameOf(partition.errorCode)
-    if (NOT_LEADER.has(error)) {
+    if (NOT_LEADER_ERRORS.has(error)) {
       const leader = currentLeader.leaderId < 0 ? null : currentLeader.leaderId
       return { type: 'notLeader', epoch: currentLeader.leaderEpoch, leaderId: leader }
     }
-    checkCode(partition.errorCode)
+    throwOnErrorCode(partition.errorCode)
     if (snapshotId.endOffset >= 0) return { type: 'snapshot', id: snapshotId }
     if (divergingEpoch.endOffset >= 0) {
       return { type: 'diverging', epoch: divergingEpoch.epoch, endOffset: divergingEpoch.endOffset }
@@ -202,13 +202,13 @@ export class TcpQuorumPeers implements QuorumPeers {
   }
 }
 
-const NOT_LEADER: ReadonlySet<string> = new Set([
+const NOT_LEADER_ERRORS: ReadonlySet<string> = new Set([
   'NOT_LEADER_OR_FOLLOWER',
   'FENCED_LEADER_EPOCH',
   'UNKNOWN_LEADER_EPOCH',
 ])
 
 /** @throws KafkaError. */
-function checkCode(code: number): void {
+function throwOnErrorCode(code: number): void {
   if (code !== 0) throw new KafkaError(errorNameOf(code))
 }

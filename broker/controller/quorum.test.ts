@@ -28,7 +28,7 @@ afterEach(async () => {
   cluster = null
 })
 
-/** Returns the quorum that a broker describes, or null if the leader is unknown. */
+/** Sends DescribeQuorum to a broker. Returns null if the leader is unknown. */
 async function quorumOf(fixture: ClusterFixture, broker = 1) {
   const response = await fixture.call(
     describeQuorum,
@@ -114,7 +114,7 @@ describe('a quorum of controllers', () => {
 describe('a quorum with metadata snapshots', () => {
   const TOPIC_NAMES = Array.from({ length: 12 }, (_, index) => `topic-${index}`)
 
-  const startSmall = async () => {
+  const startWithFrequentSnapshots = async () => {
     cluster = await ClusterFixture.start({
       brokers: 2,
       controllers: 3,
@@ -130,7 +130,7 @@ describe('a quorum with metadata snapshots', () => {
   }
 
   it('sends a snapshot to a voter and a broker that are behind the start of the log', async () => {
-    const fixture = await startSmall()
+    const fixture = await startWithFrequentSnapshots()
     const leaderId = (await quorumOf(fixture))?.leaderId
     const disconnectedId = [101, 102, 103].find((nodeId) => nodeId !== leaderId) ?? 0
     fixture.cut(disconnectedId)
@@ -156,7 +156,7 @@ describe('a quorum with metadata snapshots', () => {
   })
 
   it('loads snapshots on controllers and brokers at startup', async () => {
-    const fixture = await startSmall()
+    const fixture = await startWithFrequentSnapshots()
     for (const name of TOPIC_NAMES) await fixture.topic(name)
     for (const nodeId of [101, 102, 103, 1, 2]) await fixture.restart(nodeId)
     for (const name of TOPIC_NAMES) {
@@ -168,7 +168,7 @@ describe('a quorum with metadata snapshots', () => {
     expect(fixture.fatalErrors).toEqual([])
   })
 
-  it('returns the progress of observers that have loaded a snapshot', async () => {
+  it('returns the progress of observers', async () => {
     const fixture = await start(1)
     await fixture.until(async () => {
       const now = await quorumOf(fixture)

@@ -15,7 +15,7 @@ const ENTITY_TYPES: ReadonlySet<string> = new Set(['user', 'client-id', 'ip'])
 
 type Entry = AlterClientQuotasRequest['entries'][number]
 
-/** If one change of an entity is invalid, the quotas of this entity do not change. */
+/** Applies AlterClientQuotas. If one operation for an entity is invalid, none of that entity's quotas change. */
 export function alterClientQuotas(
   image: ClusterImage,
   { entries, validateOnly }: AlterClientQuotasRequest,

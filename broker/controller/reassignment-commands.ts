@@ -28,11 +28,11 @@ export function alterReassignments(
     partitions: partitions.map(({ partitionIndex, replicas }) => {
       try {
         const { topic, before } = findPartition(image, name, partitionIndex)
-        const mayChangeCount = request.allowReplicationFactorChange
+        const allowsFactorChange = request.allowReplicationFactorChange
         const requested =
           replicas === null
             ? cancelReassignment(before)
-            : startReassignment(image, before, { replicas, mayChangeCount })
+            : startReassignment(image, before, { replicas, allowsFactorChange })
         records.push(
           ...partitionChangeRecords({
             topic,
@@ -84,7 +84,10 @@ function cancelReassignment(before: PartitionImage) {
 function startReassignment(
   image: ClusterImage,
   before: PartitionImage,
-  { replicas, mayChangeCount }: { readonly replicas: readonly number[]; readonly mayChangeCount: boolean },
+  {
+    replicas,
+    allowsFactorChange,
+  }: { readonly replicas: readonly number[]; readonly allowsFactorChange: boolean },
 ) {
   if (replicas.length === 0) throw new KafkaError('INVALID_REPLICA_ASSIGNMENT', 'The replica list is empty')
   if (new Set(replicas).size !== replicas.length) {
@@ -95,7 +98,7 @@ function startReassignment(
     throw new KafkaError('INVALID_REPLICA_ASSIGNMENT', `Broker ${missing} is not registered`)
   }
   const originalReplicas = before.replicas.filter((replica) => !before.addingReplicas.includes(replica))
-  if (!mayChangeCount && replicas.length !== originalReplicas.length) {
+  if (!allowsFactorChange && replicas.length !== originalReplicas.length) {
     throw new KafkaError(
       'INVALID_REPLICATION_FACTOR',
       `The partition has ${originalReplicas.length} replicas, but the request has ${replicas.length}`,

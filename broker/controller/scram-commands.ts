@@ -11,7 +11,7 @@ import type { Decision } from './decision.ts'
 
 type Request = Pick<AlterUserScramCredentialsRequest, 'deletions' | 'upsertions'>
 
-/** Changes at most one credential per user. */
+/** Applies AlterUserScramCredentials. A request can change at most one credential per user. */
 export function alterScramCredentials(
   image: ClusterImage,
   { deletions, upsertions }: Request,

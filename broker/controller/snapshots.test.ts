@@ -57,7 +57,7 @@ const SNAPSHOT_LIMITS = { maxBytesBetweenSnapshots: 2_000, maxIntervalMs: 0 }
 const filesOf = (disk: MemoryDisk) => disk.list(DIRECTORY).map(({ name }) => name)
 const snapshotsOf = (disk: MemoryDisk) => filesOf(disk).filter((name) => name.endsWith('.checkpoint'))
 
-/** Creates topics until the disk fails. Returns the acknowledged names. */
+/** Creates up to `count` topics and stops at the first error. Returns the names of the created topics. */
 async function makeTopics(fixture: ControllerFixture, count: number): Promise<string[]> {
   const created: string[] = []
   for (let index = 0; index < count; index += 1) {
@@ -94,8 +94,7 @@ describe('a snapshot', () => {
     const staleImage = new ClusterImage()
     const before = await openController()
     await joinBroker(before.controller, 3)
-    // In this test, topic ids are consecutive numbers. So this topic has the same id as another topic in the
-    // snapshot.
+    // Test topic ids are sequential, so these topics get the same ids as different topics in the snapshot.
     for (const name of ['first', 'second']) await createTopic(before, { name })
     await createTopic(before, { name: 'older', configs: { 'retention.ms': '1' } })
     const older = before.controller.image

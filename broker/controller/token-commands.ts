@@ -12,7 +12,7 @@ import type { Decision } from './decision.ts'
 /** The context of a delegation token request. */
 export interface TokenContext {
   readonly nowMs: number
-  /** The client, for example `User:alice`. */
+  /** The principal that sent the request, for example `User:alice`. */
   readonly requester: string
   readonly settings: DelegationTokenSettings
 }

@@ -53,7 +53,7 @@ describe('createTopics', () => {
     ['no name', '', 'INVALID_TOPIC_EXCEPTION'],
     ['a dot', '.', 'INVALID_TOPIC_EXCEPTION'],
     ['two dots', '..', 'INVALID_TOPIC_EXCEPTION'],
-    ['a blank', 'my topic', 'INVALID_TOPIC_EXCEPTION'],
+    ['a space', 'my topic', 'INVALID_TOPIC_EXCEPTION'],
     ['a slash', '../escape', 'INVALID_TOPIC_EXCEPTION'],
     ['250 characters', 'x'.repeat(250), 'INVALID_TOPIC_EXCEPTION'],
   ])('rejects %s as a name', async (_what, name, error) => {
@@ -193,8 +193,8 @@ describe('createPartitions', () => {
   })
 })
 
-describe('the commands for configs', () => {
-  const increment = (
+describe('config commands', () => {
+  const alterIncrementally = (
     configs: { name: string; configOperation: number; value: string | null }[],
     name = 'a',
   ) =>
@@ -208,7 +208,7 @@ describe('the commands for configs', () => {
 
   it('sets and deletes overrides and appends values to them', async () => {
     await tryCreateTopic({ name: 'a', configs: { 'retention.ms': '1000' } })
-    await increment([
+    await alterIncrementally([
       { name: 'cleanup.policy', configOperation: 2, value: 'compact' },
       { name: 'retention.ms', configOperation: 1, value: null },
     ])
@@ -235,11 +235,13 @@ describe('the commands for configs', () => {
   it('rejects unknown topics, unknown configs and invalid values, and changes no config', async () => {
     await tryCreateTopic({ name: 'a' })
     const set = (name: string, value: string) => [{ name, configOperation: 0, value }]
-    expect(errorOf((await increment(set('retention.ms', '1'), 'b'))[0])).toBe('UNKNOWN_TOPIC_OR_PARTITION')
-    expect(errorOf((await increment(set('no.such', '1')))[0])).toBe('INVALID_CONFIG')
-    expect(errorOf((await increment([...set('segment.ms', '5'), ...set('retention.ms', 'x')]))[0])).toBe(
-      'INVALID_CONFIG',
+    expect(errorOf((await alterIncrementally(set('retention.ms', '1'), 'b'))[0])).toBe(
+      'UNKNOWN_TOPIC_OR_PARTITION',
     )
+    expect(errorOf((await alterIncrementally(set('no.such', '1')))[0])).toBe('INVALID_CONFIG')
+    expect(
+      errorOf((await alterIncrementally([...set('segment.ms', '5'), ...set('retention.ms', 'x')]))[0]),
+    ).toBe('INVALID_CONFIG')
     expect(fixture.controller.image.configs.get(2, 'a').size).toBe(0)
   })
 })

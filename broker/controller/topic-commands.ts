@@ -255,7 +255,7 @@ function validateAssignments(
   return assignments
 }
 
-/** At first, all available replicas are in sync, because the log is empty. */
+/** Creates the record of a new partition. All live replicas start in the ISR, because the log is empty. */
 function partitionRecord(
   image: ClusterImage,
   partition: { readonly topicId: Uuid; readonly partition: number; readonly replicas: readonly number[] },

@@ -15,7 +15,7 @@ export function readVote(disk: Disk, directory: string): RaftVote | null {
   const path = disk.join(directory, FILE_NAME)
   if (!disk.exists(path)) return null
   const vote = parse(Buffer.from(disk.readFile(path)).toString('utf8'))
-  // If the stored vote was lost, this node could vote twice in the same epoch.
+  // A corrupt file cannot be ignored: without the stored vote, this node could vote twice in the same epoch.
   if (vote === null) throw new KafkaError('KAFKA_STORAGE_ERROR', `${path} is corrupt`)
   return vote
 }

@@ -15,7 +15,7 @@ export interface BrokerFeatureImage {
   readonly max: number
 }
 
-/** A registered broker. Replay replaces the whole object. */
+/** A registered broker. The object is immutable: `replay` replaces it on every change. */
 export interface BrokerImage {
   readonly brokerId: number
   /** Offset of the registration record. It increases with every registration. */
@@ -36,7 +36,7 @@ export function isEligible(broker: BrokerImage | undefined): boolean {
   return broker !== undefined && !broker.isFenced && !broker.isInControlledShutdown
 }
 
-/** The directory id of a replica until its broker has reported the directory. */
+/** The placeholder directory id of a replica whose broker has not reported its directory yet. */
 export const UNASSIGNED_DIRECTORY: Uuid = ZERO_UUID
 
 /**

@@ -62,8 +62,11 @@ export class ClusterConfigs {
     return this.#image.configs.get(resourceType, resourceName)
   }
 
-  /** Clears the cache. Call this after a config change, or after a topic was deleted. */
-  forget(resourceType: number, resourceName: string): void {
+  /**
+   * Invalidates the cached settings that depend on a resource. Call this after a config change, or after a topic was
+   * deleted.
+   */
+  invalidate(resourceType: number, resourceName: string): void {
     if (resourceType === CONFIG_RESOURCE.TOPIC) {
       this.#topics.delete(resourceName)
       return

@@ -38,7 +38,7 @@ export class ClusterImage {
     this.nextProducerId = newImage.nextProducerId
   }
 
-  /** Brokers that are not fenced, by id. */
+  /** Brokers that are not fenced, sorted by id. */
   unfencedBrokers(): BrokerImage[] {
     return [...this.brokers.values()]
       .filter((broker) => !broker.isFenced)
@@ -53,8 +53,8 @@ export class ImageChanges {
   readonly removedTopics = new Map<Uuid, TopicImage>()
   readonly brokers = new Set<number>()
   /**
-   * Topic objects that `replay` has created in this batch. It can change them, because no other code uses
-   * them yet.
+   * Topic objects that `replay` has copied during this batch. It may mutate them in place, because no other code holds
+   * a reference yet.
    */
   readonly draftTopics = new WeakSet<TopicImage>()
   /** Resources whose configs have changed. */

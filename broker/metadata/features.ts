@@ -46,7 +46,7 @@ export function featureLevel(image: Pick<ClusterImage, 'features'>, name: Featur
   return image.features.get(name) ?? 0
 }
 
-/** Returns the enabled features for clients. A level is never above the maximum of the given release. */
+/** Returns the enabled features as reported to clients. Levels are capped at what the given Kafka release supports. */
 export function finalizedFeatures(
   image: Pick<ClusterImage, 'features'>,
   release: KafkaRelease,

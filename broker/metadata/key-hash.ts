@@ -1,24 +1,25 @@
 /**
- * The rule that selects the partition of a group or transactional id in the internal topics. It is stored as a feature
- * level in the metadata log, so that all brokers use the same rule. Clients do not see this feature and cannot change it.
+ * Selects the hash function that maps a group id or transactional id to a partition of the internal topics. The choice
+ * is stored as a feature level in the metadata log, so that all brokers use the same function. Clients do not see this
+ * feature and cannot change it.
  */
 import type { MetadataRecord } from '../wire/metadata-record.ts'
 import type { ClusterImage } from './cluster-image.ts'
 
 const FEATURE = 'loupe.key.hash'
-const KAFKA_RULE = 1
+const KAFKA_HASH_LEVEL = 1
 
-/** Returns true for Kafka's rule. Clusters that were created by early versions of Loupe have another rule. */
+/** Returns true if the cluster hashes keys as Kafka does. Early versions of Loupe used a different function. */
 export function usesKafkaKeyHash({ features }: Pick<ClusterImage, 'features'>): boolean {
-  return features.get(FEATURE) === KAFKA_RULE
+  return features.get(FEATURE) === KAFKA_HASH_LEVEL
 }
 
 /**
- * Returns the record that selects Kafka's rule. Returns no record if the cluster has an internal topic, because Kafka's
- * rule would not find the groups and transactions that are stored there.
+ * Returns the record that selects Kafka's hash function. Returns no record if an internal topic already exists, because
+ * switching would map its stored groups and transactions to the wrong partitions.
  */
 export function initialKeyHashRecords(image: Pick<ClusterImage, 'features' | 'topics'>): MetadataRecord[] {
   const hasInternalTopic = [...image.topics.all()].some(({ name }) => name.startsWith('__'))
   if (hasInternalTopic || image.features.has(FEATURE)) return []
-  return [{ type: 'FeatureLevelRecord', name: FEATURE, featureLevel: KAFKA_RULE }]
+  return [{ type: 'FeatureLevelRecord', name: FEATURE, featureLevel: KAFKA_HASH_LEVEL }]
 }

@@ -1,6 +1,6 @@
 /**
  * Loads a snapshot into an existing image. Handlers and replicas can then keep their reference to the image.
- * `changes` contains everything that may be different.
+ * Everything that might have changed is added to `changes`.
  */
 import type { MetadataRecord } from '../wire/metadata-record.ts'
 import { ClusterImage, ImageChanges } from './cluster-image.ts'

@@ -1,7 +1,7 @@
 /**
  * Applies metadata records to the image. No other code changes the image. Controllers and brokers use this
- * code at startup and after each commit. An assertion fails if a record does not match the image. The log is
- * then corrupt, or there is a bug.
+ * code at startup and after each commit. A record that is inconsistent with the image fails an assertion, because it
+ * indicates a corrupt log or a bug.
  */
 import { assert } from '../base/assert.ts'
 import type { MetadataRecord } from '../wire/metadata-record.ts'
@@ -11,7 +11,7 @@ import type { ClusterImage, ImageChanges } from './cluster-image.ts'
 import { CONFIG_RESOURCE } from './configs.ts'
 import { directoryOf, NO_LEADER, type PartitionImage, type TopicImage } from './topics.ts'
 
-/** The leader id in a PartitionChangeRecord that keeps the current leader. */
+/** Sentinel in `PartitionChangeRecord.leader`: the leader is unchanged. */
 export const LEADER_UNCHANGED = -2
 
 type RecordOf<Type extends MetadataRecord['type']> = Extract<MetadataRecord, { type: Type }>

@@ -29,7 +29,7 @@ type SecurityRecord = Extract<
   }
 >
 
-/** Only `replay` changes the content. */
+/** The security part of the metadata image. Only `replay` changes it. */
 export class SecurityImage {
   readonly #acls = new Map<Uuid, AccessControlEntryRecord>()
   readonly #credentials = new Map<string, UserScramCredentialRecord>()
@@ -67,7 +67,7 @@ export class SecurityImage {
     return this.#quotas.get(entityKey(entity))
   }
 
-  /** Applies a record. Byte fields are copied, because they refer to the memory of a whole batch. */
+  /** Applies a record. Byte fields are copied, because they are slices that would keep the whole batch in memory. */
   replay(record: SecurityRecord): void {
     switch (record.type) {
       case 'AccessControlEntryRecord': {
@@ -119,7 +119,7 @@ export class SecurityImage {
   }
 }
 
-/** Returns the records of this part of a snapshot. */
+/** Converts the security image to snapshot records. */
 export function recordsOfSecurity(security: SecurityImage): MetadataRecord[] {
   const records: MetadataRecord[] = []
   for (const acl of security.acls.values()) records.push({ type: 'AccessControlEntryRecord', ...acl })

@@ -9,13 +9,13 @@ export const MAX_TOPIC_NAME_LENGTH = 249
 
 /** @throws KafkaError INVALID_TOPIC_EXCEPTION if the name is not valid. The message contains the reason. */
 export function checkTopicName(name: string): void {
-  const problem = findBrokenRule(name)
+  const problem = findNameProblem(name)
   if (problem !== null) throw new KafkaError('INVALID_TOPIC_EXCEPTION', problem)
 }
 
 /** Returns true if Kafka accepts the name. */
 export function isLegalTopicName(name: string): boolean {
-  return findBrokenRule(name) === null
+  return findNameProblem(name) === null
 }
 
 /**
@@ -26,7 +26,7 @@ export function collisionKey(name: string): string {
   return name.replaceAll('.', '_')
 }
 
-function findBrokenRule(name: string): string | null {
+function findNameProblem(name: string): string | null {
   if (name.length === 0) return 'Topic name is illegal, it can not be empty'
   if (name === '.' || name === '..') return `Topic name is illegal, it can not be "." or ".."`
   if (name.length > MAX_TOPIC_NAME_LENGTH) {

@@ -4,7 +4,7 @@ import { type BrokerImage, isDirectoryOnline, UNASSIGNED_DIRECTORY } from './bro
 /** The leader id of a partition without a leader, in records and in the protocol. */
 export const NO_LEADER = -1
 
-/** The state of a partition. Replay replaces the whole object. */
+/** The state of a partition. The object is immutable: `replay` replaces it on every change. */
 export interface PartitionImage {
   readonly partition: number
   readonly replicas: readonly number[]

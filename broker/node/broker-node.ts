@@ -374,13 +374,13 @@ class BrokerNode implements RunningNode {
     if (changes.haveAclsChanged)
       this.#accessControl?.update(this.#metadataFollower.image.security.acls.values())
     for (const { type, name } of changes.configResources) {
-      this.#configs.forget(type, name)
+      this.#configs.invalidate(type, name)
       if (type === CONFIG_RESOURCE.TOPIC) this.#replicas.applySettings(name)
     }
     if (changes.configResources.some(({ type }) => type === CONFIG_RESOURCE.BROKER))
       this.#applyBrokerConfigs()
     for (const topic of changes.removedTopics.values()) {
-      this.#configs.forget(CONFIG_RESOURCE.TOPIC, topic.name)
+      this.#configs.invalidate(CONFIG_RESOURCE.TOPIC, topic.name)
       this.#replicas.metrics.topics.removeTopic(topic.name)
     }
     this.#replicas.apply(changes)

@@ -1,6 +1,6 @@
 /**
- * Decides how a leader responds to the fetch position of a replica, and where a replica truncates a log that
- * diverges. The functions are pure. They use only the state of the log. Source: KIP-595, KIP-630; Kafka's
+ * Checks a replica's fetch offset and epoch against the leader's log, and computes where a diverging replica must
+ * truncate. The functions are pure. They use only the state of the log. Source: KIP-595, KIP-630; Kafka's
  * ReplicatedLog.validateOffsetAndEpoch.
  */
 

@@ -18,8 +18,8 @@ interface LogEntry {
 const KEPT_SNAPSHOTS = 2
 
 /**
- * One voter with a Raft state machine, an in-memory log and a persisted vote. Voters serve entries below `start` only
- * as a snapshot. The array still contains them for comparisons.
+ * One voter with a Raft state machine, an in-memory log and a persisted vote. Entries below `start` count as deleted
+ * and are served only as a snapshot. They stay in the array, so that tests can compare whole logs.
  */
 class Voter {
   log: LogEntry[] = []

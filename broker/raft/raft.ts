@@ -1,6 +1,6 @@
 /**
  * Implements Kafka's pull-based Raft without I/O. Each method handles an event (a request, a response or a
- * timer) and returns effects. The caller must run the effects in order. It also provides the clock and the
+ * timer) and returns effects: actions that the caller must run in order. The caller also provides the clock and the
  * end of the log.
  *
  * Invariants: a voter votes once per epoch, and `persist` comes before any effect that reveals the vote. The
@@ -55,7 +55,10 @@ export type RaftEffect =
   | { readonly type: 'requestVote'; readonly voterId: number; readonly request: VoteRequest }
   /** Send BeginQuorumEpoch to a voter that has not fetched in this epoch. */
   | { readonly type: 'notifyLeader'; readonly voterId: number; readonly epoch: number }
-  /** Start to lead. Append a record immediately, so that the records of earlier epochs can be committed. */
+  /**
+   * This node has become the leader. Append a record immediately, so that the records of earlier epochs can be
+   * committed.
+   */
   | { readonly type: 'startEpoch'; readonly epoch: number }
   /** This node is no longer the leader. */
   | { readonly type: 'stepDown'; readonly epoch: number }
@@ -73,8 +76,8 @@ export interface RaftOptions {
   /** Returns the end of this node's log. */
   readonly log: () => LogEnd
   /**
-   * Returns the end of the synced log. For commits, the leader counts only the records of this node that are
-   * below this offset.
+   * Returns the offset up to which this node's log is synced to disk. The leader's own copy of a record counts towards
+   * the majority only below this offset.
    */
   readonly syncedEnd: () => number
   readonly vote: RaftVote
@@ -94,7 +97,7 @@ export interface ReplicaProgress {
 /** The leader removes observers that have not fetched for this time, as in Kafka. */
 const OBSERVER_SESSION_MS = 300_000
 
-/** Maximum number of known observers. The leader first removes the observer with the oldest fetch. */
+/** Maximum number of known observers. Above it, the leader evicts the least recently seen observer. */
 const MAX_OBSERVERS = 1_000
 
 /** Interval between BeginQuorumEpoch requests to a voter that does not fetch. */
@@ -125,7 +128,7 @@ export class Raft {
       this.#role = 'follower'
       this.#deadlineMs = options.nowMs + options.fetchTimeoutMs
     }
-    // The only voter of a quorum elects itself at the first tick.
+    // A sole voter elects itself at the first tick.
     if (options.voters.length === 1) this.#deadlineMs = options.nowMs
     this.#highWatermark = options.highWatermark
   }
@@ -232,8 +235,8 @@ export class Raft {
   }
 
   /**
-   * Handles a fetch of a replica. The replica has all records below `fetchOffset`. For commits, only voters
-   * count.
+   * Handles a fetch of a replica. The replica has all records below `fetchOffset`. Only voters count towards the
+   * majority.
    */
   onFetch(replicaId: number, fetchOffset: number, nowMs: number): RaftEffect[] {
     if (this.#role !== 'leader' || replicaId < 0) return []
@@ -242,8 +245,8 @@ export class Raft {
     progress.endOffset = fetchOffset
     progress.fetchedMs = nowMs
     if (fetchOffset >= this.#options.log().endOffset) progress.lastCaughtUpMs = nowMs
-    if (voter !== undefined) return this.#advance()
-    // Delete and insert the observer, so that the map remains sorted by the time of the last fetch.
+    if (voter !== undefined) return this.#advanceHighWatermark()
+    // Re-insert the observer, so that the map remains sorted by the time of the last fetch.
     this.#observers.delete(replicaId)
     this.#observers.set(replicaId, progress)
     const [oldestObserver] = this.#observers.keys()
@@ -272,7 +275,7 @@ export class Raft {
 
   /** Call this after the leader has appended records to the log. */
   onAppended(): RaftEffect[] {
-    return this.#role === 'leader' ? this.#advance() : []
+    return this.#role === 'leader' ? this.#advanceHighWatermark() : []
   }
 
   /** Resigns as the leader, for example before shutdown. */
@@ -310,7 +313,7 @@ export class Raft {
   }
 
   /**
-   * Rejects candidates that may not have all committed records. Rejects all candidates while the leader is
+   * Rejects candidates whose log is behind this node's log. Rejects all candidates while the leader is
    * alive.
    */
   #canGrant(request: VoteRequest): boolean {
@@ -374,12 +377,15 @@ export class Raft {
     ]
   }
 
-  /** The leader must resign if no majority fetches from it, because there may be a new leader. */
+  /**
+   * Check quorum: the leader resigns if a majority has stopped fetching from it, because they might have elected
+   * another leader.
+   */
   #tickLeader(nowMs: number): RaftEffect[] {
-    const hasMajorityFetched = ({ fetchedMs }: ReplicaProgress) =>
+    const hasFetchedRecently = ({ fetchedMs }: ReplicaProgress) =>
       nowMs - Math.max(fetchedMs, this.#leadingSinceMs) < this.#options.fetchTimeoutMs * 1.5
-    const fetchedVoters = [...this.#progress.values()].filter(hasMajorityFetched).length + 1
-    if (fetchedVoters * 2 <= this.#options.voters.length) return this.resign(nowMs)
+    const activeVoterCount = [...this.#progress.values()].filter(hasFetchedRecently).length + 1
+    if (activeVoterCount * 2 <= this.#options.voters.length) return this.resign(nowMs)
     if (nowMs < this.#lastAnnouncedMs + ANNOUNCE_INTERVAL_MS) return []
     this.#lastAnnouncedMs = nowMs
     return [...this.#progress]
@@ -395,8 +401,8 @@ export class Raft {
     if (report.epoch < this.#vote.epoch || report.leaderId === null) return []
     // The other node may not know yet that this node has resigned or restarted.
     if (report.leaderId === this.#options.nodeId || this.#role === 'follower') return []
-    // This voter has received no response from the leader within the fetch timeout. A report of another node
-    // does not prove that the leader is alive.
+    // This voter has received no response from the leader within the fetch timeout. A second-hand report from another
+    // node does not prove that the leader is alive.
     if (this.#role === 'prospective' && report.leaderId === this.#vote.leaderId) return []
     assert(
       this.#vote.leaderId === null || this.#vote.leaderId === report.leaderId,
@@ -426,8 +432,8 @@ export class Raft {
     return [{ type: 'persist', vote: this.#vote }]
   }
 
-  /** Commits the records that a majority has, if they belong to this epoch. */
-  #advance(): RaftEffect[] {
+  /** Commits up to the offset that a majority has replicated, once that includes a record of this epoch. */
+  #advanceHighWatermark(): RaftEffect[] {
     const ends = [...this.#progress.values()].map(({ endOffset }) => endOffset)
     ends.push(this.#options.syncedEnd())
     ends.sort((a, b) => b - a)

@@ -20,7 +20,7 @@ const NODE_ID = 1
 const MINIMAL_RANDOM: Random = { below: () => 0, next: () => 0, bytes: (count) => new Uint8Array(count) }
 
 /** Parses `12@3`: an offset and an epoch. */
-function parsePoint(text: string | undefined): LogEnd {
+function parseOffsetAndEpoch(text: string | undefined): LogEnd {
   const match = /^(\d+)@(-?\d+)$/.exec(text ?? '')
   assert(match !== null, 'an offset and an epoch are written 12@3', { text })
   return { endOffset: Number(match[1]), lastEpoch: Number(match[2]) }
@@ -72,7 +72,7 @@ class Transcript {
       words.includes(name) && wordAfter(name) !== '-' ? Number(wordAfter(name)) : null
     switch (verb) {
       case 'start':
-        this.#log = parsePoint(wordAfter('log'))
+        this.#log = parseOffsetAndEpoch(wordAfter('log'))
         this.#raft = new Raft({
           nodeId: NODE_ID,
           voters: (wordAfter('voters') ?? '').split(',').map(Number),
@@ -93,16 +93,16 @@ class Transcript {
         this.#nowMs = numberAfter('time')
         return []
       case 'log':
-        this.#log = parsePoint(wordAfter('log'))
+        this.#log = parseOffsetAndEpoch(wordAfter('log'))
         return []
       case 'appended':
-        this.#log = parsePoint(wordAfter('appended'))
+        this.#log = parseOffsetAndEpoch(wordAfter('appended'))
         return this.#format(this.raft.onAppended())
       case 'vote-request': {
         const request = {
           epoch: numberAfter('epoch'),
           candidateId: numberAfter('from'),
-          log: parsePoint(wordAfter('log')),
+          log: parseOffsetAndEpoch(wordAfter('log')),
           isPreVote: words.includes('pre-vote'),
         }
         const { response, effects } = this.raft.onVoteRequest(request, this.#nowMs)
@@ -149,7 +149,7 @@ class Transcript {
         this.raft.onSnapshotFetch(numberAfter('from'), this.#nowMs)
         return []
       case 'snapshot-loaded':
-        this.#log = parsePoint(wordAfter('snapshot-loaded'))
+        this.#log = parseOffsetAndEpoch(wordAfter('snapshot-loaded'))
         return this.#format(this.raft.onSnapshotLoaded(this.#log.endOffset, this.#nowMs))
       case 'state': {
         const { role, epoch, leaderId, highWatermark } = this.raft
@@ -160,7 +160,7 @@ class Transcript {
         return []
       case 'replica': {
         assert(this.#leaderLog !== null, 'the leader has a log')
-        const { endOffset, lastEpoch } = parsePoint(wordAfter('at'))
+        const { endOffset, lastEpoch } = parseOffsetAndEpoch(wordAfter('at'))
         return [
           showCheck(
             checkFetchPosition(this.#leaderLog, { fetchOffset: endOffset, lastFetchedEpoch: lastEpoch }),
@@ -168,7 +168,7 @@ class Transcript {
         ]
       }
       case 'diverging': {
-        const { endOffset, lastEpoch } = parsePoint(wordAfter('diverging'))
+        const { endOffset, lastEpoch } = parseOffsetAndEpoch(wordAfter('diverging'))
         return [`truncate to ${truncationOffset(logStateFrom(words), { epoch: lastEpoch, endOffset })}`]
       }
       default:
@@ -190,13 +190,13 @@ class Transcript {
 }
 
 /**
- * Parses `from 0 to 10 epochs 0@1,6@3 snapshots 4@1`: a log, the start offsets of its epochs and its
- * snapshots.
+ * Parses `from 0 to 10 epochs 0@1,6@3 snapshots 4@1`: the offset range of a log, the start offset of each epoch, and
+ * the snapshots.
  */
 function logStateFrom(words: readonly string[]): LogState {
   const wordAfter = (name: string) => words[words.indexOf(name) + 1]
   const pointsAfter = (name: string) =>
-    words.includes(name) ? (wordAfter(name) ?? '').split(',').map(parsePoint) : []
+    words.includes(name) ? (wordAfter(name) ?? '').split(',').map(parseOffsetAndEpoch) : []
   const starts = pointsAfter('epochs')
   const endOffset = Number(wordAfter('to'))
   const snapshots = pointsAfter('snapshots').map((point) => ({

@@ -23,7 +23,7 @@ class BusyClock extends ManualClock {
     return super.monotonicMs() + this.#ticks
   }
 
-  /** Advances by one millisecond per turn of the event loop. */
+  /** Delays every timer by at least one millisecond, so that `advance(1)` runs one turn of the event loop. */
   override after(delayMs: number, task: () => void): CancelTimer {
     return super.after(Math.max(1, delayMs), task)
   }

@@ -11,7 +11,7 @@ import { produce } from '../wire/generated/produce.ts'
 import { errorNameOf } from '../wire/kafka-error.ts'
 import { encodeBatch } from '../wire/record-batch-records.ts'
 
-const FAST = {
+const SHORT_TIMEOUTS = {
   'broker.session.timeout.ms': '400',
   'broker.heartbeat.interval.ms': '100',
   'replica.lag.time.max.ms': '600',
@@ -24,7 +24,7 @@ const UNCLEAN = 1
 let cluster: ClusterFixture | null = null
 
 async function start(brokers = 3): Promise<ClusterFixture> {
-  cluster = await ClusterFixture.start({ brokers, configs: FAST })
+  cluster = await ClusterFixture.start({ brokers, configs: SHORT_TIMEOUTS })
   return cluster
 }
 
@@ -54,12 +54,12 @@ describe('a request for a partition that another broker leads', () => {
     const fixture = await start(2)
     await fixture.topic('orders', { assignment: [[2, 1]] })
     for (const version of [9, 10, 12]) {
-      const responseFor = await produceAt(fixture, 'orders', version, 1)
-      const partition = responseFor.responses[0]?.partitionResponses[0]
+      const response = await produceAt(fixture, 'orders', version, 1)
+      const partition = response.responses[0]?.partitionResponses[0]
       expect(errorNameOf(partition?.errorCode ?? 0)).toBe('NOT_LEADER_OR_FOLLOWER')
       if (version < 10) continue
       expect(partition?.currentLeader).toMatchObject({ leaderId: 2, leaderEpoch: 0 })
-      expect(responseFor.nodeEndpoints).toMatchObject([
+      expect(response.nodeEndpoints).toMatchObject([
         { nodeId: 2, host: '127.0.0.1', port: fixture.portOf(2) },
       ])
     }
@@ -69,7 +69,7 @@ describe('a request for a partition that another broker leads', () => {
     const fixture = await start(2)
     const topicId = await fixture.topic('orders', { assignment: [2] })
     for (const version of [12, 16, 18]) {
-      const responseFor = await fixture.call(
+      const response = await fixture.call(
         fetch,
         {
           maxWaitMs: 0,
@@ -85,11 +85,11 @@ describe('a request for a partition that another broker leads', () => {
         },
         { version, broker: 1 },
       )
-      const partition = responseFor.responses[0]?.partitions[0]
+      const partition = response.responses[0]?.partitions[0]
       expect(errorNameOf(partition?.errorCode ?? 0)).toBe('NOT_LEADER_OR_FOLLOWER')
       expect(partition?.currentLeader).toMatchObject({ leaderId: 2, leaderEpoch: 0 })
       if (version >= 16)
-        expect(responseFor.nodeEndpoints).toMatchObject([{ nodeId: 2, port: fixture.portOf(2) }])
+        expect(response.nodeEndpoints).toMatchObject([{ nodeId: 2, port: fixture.portOf(2) }])
     }
   })
 })

@@ -1,6 +1,6 @@
 /**
- * Reports the log directories of this broker's replicas to the controller. It has no queue. It compares the
- * local logs with the metadata image and reports the differences. Source: KIP-858.
+ * Reports the log directories of this broker's replicas to the controller. Instead of queueing assignments, it compares
+ * the local logs with the metadata image and reports the differences. Source: KIP-858.
  */
 import type { CancelTimer, Clock } from '../base/clock.ts'
 import { describeError, type Logger } from '../base/logger.ts'

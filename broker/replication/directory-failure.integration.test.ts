@@ -10,7 +10,7 @@ import { forEachRecord } from '../wire/record-batch-records.ts'
 const STORAGE_ERROR = errorCode('KAFKA_STORAGE_ERROR')
 const PARTITIONS = [0, 1, 2, 3]
 
-/** Gives other tasks time to run. The network in memory has no delay. */
+/** Gives other tasks time to run. Needed because the in-memory network responds without delay. */
 const pause = () => new Promise<void>((resolve) => systemClock.after(1, resolve))
 
 const batch = (value: string) => ({
@@ -21,7 +21,7 @@ describe('a broker with several log directories', () => {
   let cluster: ClusterFixture
   afterEach(() => cluster.stop())
 
-  const begin = async (brokers: number) => {
+  const startCluster = async (brokers: number) => {
     cluster = await ClusterFixture.start({
       brokers,
       logDirs: 2,
@@ -58,7 +58,7 @@ describe('a broker with several log directories', () => {
   }
 
   /** Produces to all partitions until it is stopped. Returns the acknowledged records. */
-  const load = () => {
+  const startProducing = () => {
     const acknowledgedValues = PARTITIONS.map(() => new Set<string>())
     let isOver = false
     const workers = PARTITIONS.map(async (partition) => {
@@ -85,14 +85,14 @@ describe('a broker with several log directories', () => {
     return { acknowledged: acknowledgedValues, end }
   }
 
-  it('assigns the same number of partitions to each directory and reports the directories to the controller', async () => {
-    await begin(1)
+  it('assigns the same number of partitions to each directory', async () => {
+    await startCluster(1)
     expect((await directories(1)).map(({ partitions }) => partitions.length)).toEqual([2, 2])
     expect((await directories(1)).map(({ logDir }) => logDir)).toEqual(['/node-1', '/node-1.dir-2'])
   })
 
   it('loses no acknowledged record after one directory fails, and keeps the other directory online', async () => {
-    await begin(3)
+    await startCluster(3)
     const failedDirectory = '/node-1.dir-2'
     const previousDirectories = await directories(1)
     const onlinePartitions =
@@ -101,7 +101,7 @@ describe('a broker with several log directories', () => {
       previousDirectories.find(({ logDir }) => logDir === failedDirectory)?.partitions ?? []
     expect(onlinePartitions.length).toBe(2)
     expect(lostPartitions.length).toBe(2)
-    const production = load()
+    const production = startProducing()
     await cluster.until(() => production.acknowledged.every(({ size }) => size >= 20))
     breakDirectory(1, failedDirectory)
     await cluster.until(async () => {
@@ -141,7 +141,7 @@ describe('a broker with several log directories', () => {
   })
 
   it('ignores a failed directory at startup, and stops if all directories have failed', async () => {
-    await begin(3)
+    await startCluster(3)
     const [onlinePartitions, lostPartitions] = (await directories(1)).map(({ partitions }) => partitions)
     disk(1).failReadOf = (file) => file.startsWith('/node-1.dir-2/')
     await cluster.restart(1)
@@ -163,7 +163,7 @@ describe('a broker with several log directories', () => {
   })
 
   it('takes a directory offline when the disk is full, except the last directory', async () => {
-    await begin(3)
+    await startCluster(3)
     const [onlineDirectory, fullDirectory] = ['/node-1', '/node-1.dir-2']
     const previousDirectories = await directories(1)
     const partitionsIn = (path: string) =>
@@ -213,7 +213,7 @@ describe('a broker with several log directories', () => {
   })
 
   it('keeps a directory online when the disk is full and no other replica is in sync', async () => {
-    await begin(1)
+    await startCluster(1)
     const lostPartition = (await directories(1))[1]?.partitions[0] ?? 0
     disk(1).freeBytes = 0
     expect((await cluster.produce('t', batch('x'), { partition: lostPartition })).errorCode).toBe(
@@ -226,13 +226,13 @@ describe('a broker with several log directories', () => {
   })
 
   it.each(['nothing', 'a plain file', 'an empty mount point'])(
-    'detects a directory that is deleted while its files are open and replaced by %s',
+    'detects that a directory with open files was deleted and replaced by %s',
     async (replacement) => {
-      await begin(3)
+      await startCluster(3)
       const deletedDirectory = '/node-1.dir-2'
       const lostPartition =
         (await directories(1)).find(({ logDir }) => logDir === deletedDirectory)?.partitions ?? []
-      const production = load()
+      const production = startProducing()
       await cluster.until(() => production.acknowledged.every(({ size }) => size >= 5))
       disk(1).rename(deletedDirectory, '/elsewhere')
       if (replacement === 'a plain file') disk(1).replaceFile(deletedDirectory, Buffer.from('x'))
@@ -254,7 +254,7 @@ describe('a broker with several log directories', () => {
     },
   )
 
-  /** A new leader returns records only after the followers have fetched them. */
+  /** Polls until all acknowledged values are readable, because a new leader's high watermark needs time to catch up. */
   const expectAll = async (acknowledgedValues: readonly ReadonlySet<string>[]) => {
     for (const partition of PARTITIONS) {
       await expect

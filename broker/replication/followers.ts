@@ -64,8 +64,8 @@ export class Followers {
       fetch.fetchOffset >= progress.leaderEndAtLastFetch &&
       progress.lastFetchMs > progress.lastCaughtUpMs
     ) {
-      // The follower has all records up to the leader's log end offset at the previous fetch. So it had
-      // caught up at the time of the previous fetch.
+      // The follower has reached the offset where the leader's log ended at the previous fetch, so it counts as caught
+      // up as of that fetch.
       progress.lastCaughtUpMs = progress.lastFetchMs
     }
     progress.brokerEpoch = fetch.brokerEpoch
@@ -90,7 +90,7 @@ export class Followers {
   }
 
   /**
-   * True if the follower has caught up now, or had caught up at a time within the last `lagTimeMs`. Source:
+   * True if the follower is caught up, or was within the last `lagTimeMs`. Source:
    * replica.lag.time.max.ms.
    */
   isCaughtUp(

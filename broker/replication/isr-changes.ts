@@ -41,8 +41,8 @@ export interface IsrChangesOptions {
 export class IsrChanges {
   readonly #options: IsrChangesOptions
   /**
-   * The proposals to send. A partition has at most one proposal. It waits for the result before it makes the
-   * next proposal.
+   * The proposals to send. A partition has at most one proposal. The leader waits for its result before it proposes
+   * another change.
    */
   readonly #waiting = new Map<Partition, IsrProposal>()
   readonly #stopped = new AbortController()

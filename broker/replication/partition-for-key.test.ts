@@ -33,7 +33,7 @@ describe('the partition of a group id', () => {
     expect(partitionForKey(clusterImage({ isNew: true }), TOPIC, groupId)).toBe(partition)
   })
 
-  it('does not change in a cluster that has stored groups', () => {
+  it('uses the legacy hash in a cluster that already has the internal topic', () => {
     expect(partitionForKey(clusterImage({ isNew: false }), TOPIC, 'foobar')).toBe(35)
   })
 

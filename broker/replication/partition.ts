@@ -20,7 +20,7 @@ import { type FollowerFetch, Followers } from './followers.ts'
 import { WatchList } from './purgatory.ts'
 import type { ReplicaMetrics } from './replica-metrics.ts'
 
-/** Special timestamps in ListOffsets requests. */
+/** Special timestamp in ListOffsets requests: the latest offset. */
 export const LATEST_TIMESTAMP = -1
 /** The log start offset. */
 export const EARLIEST_TIMESTAMP = -2
@@ -33,7 +33,7 @@ export const LATEST_TIERED_TIMESTAMP = -5
 /** The first offset that has not been copied to remote storage. */
 export const EARLIEST_PENDING_UPLOAD_TIMESTAMP = -6
 
-/** The leader epoch in requests that do not contain a leader epoch. */
+/** Placeholder for requests without a leader epoch. It skips the epoch check. */
 const ANY_EPOCH = -1
 
 /**
@@ -157,7 +157,7 @@ export class Partition {
   }
 
   /**
-   * The committed and the proposed in-sync replicas together. All of them must have a record before it is
+   * The maximal ISR: the union of the committed and the proposed ISR. All of them must have a record before it is
    * acknowledged.
    */
   get maximalInSyncReplicas(): readonly number[] {
@@ -352,15 +352,15 @@ export class Partition {
    * Records the result of a sync that flush.messages requires. Returns true if consumers can read more
    * records.
    */
-  recordSync(isDone: boolean): boolean {
-    this.#hasSyncFailed = !isDone
-    return isDone && this.isLeader && this.#advanceHighWatermark()
+  recordSync(hasSucceeded: boolean): boolean {
+    this.#hasSyncFailed = !hasSucceeded
+    return hasSucceeded && this.isLeader && this.#advanceHighWatermark()
   }
 
-  /** Returns the state of the sync that flush.messages requires for the records up to `lastOffset`. */
+  /** Returns whether the records up to `lastOffset` are synced to disk as far as flush.messages requires. */
   syncState(lastOffset: number): CommitState {
     if (this.#isOffline) return 'notSynced'
-    if (this.log.acknowledgeableEnd > lastOffset) return 'committed'
+    if (this.log.acknowledgeableEndOffset > lastOffset) return 'committed'
     return this.#hasSyncFailed ? 'notSynced' : 'waiting'
   }
 
@@ -376,7 +376,8 @@ export class Partition {
   }
 
   /**
-   * Reads whole batches from `fetchOffset` up to the limit of the reader. `allocate` provides the memory.
+   * Reads whole batches from `fetchOffset` up to the offset that the isolation level allows. `allocate` provides the
+   * memory.
    * @throws KafkaError OFFSET_OUT_OF_RANGE, KAFKA_STORAGE_ERROR.
    */
   read(options: {
@@ -493,7 +494,7 @@ export class Partition {
   }
 
   /**
-   * A follower can join the ISR if it has all committed records and the first offset of this leader epoch.
+   * A follower can join the ISR once it has reached both the high watermark and the start offset of this leader epoch.
    * Source: KIP-497, KIP-903.
    */
   #expandIsr(brokerId: number): void {
@@ -519,21 +520,21 @@ export class Partition {
 
   /**
    * Increases the high watermark to the smallest log end offset of the maximal ISR. Also waits for followers
-   * that are about to join the ISR. Otherwise, these followers might never catch up. If there are fewer
-   * replicas than min.insync.replicas, the high watermark does not change (KIP-966).
+   * that are about to join the ISR. Otherwise, these followers might never catch up. If the ISR is smaller than
+   * min.insync.replicas, the high watermark does not change (KIP-966).
    */
   #advanceHighWatermark(): boolean {
-    const maximal = this.maximalInSyncReplicas
+    const maximalIsr = this.maximalInSyncReplicas
     if (this.#image.inSyncReplicas.length < this.effectiveMinInSync) return false
-    let highWatermark = this.log.acknowledgeableEnd
+    let highWatermark = this.log.acknowledgeableEndOffset
     for (const replica of this.#image.replicas) {
       if (replica === this.#brokerId) continue
       const endOffset = this.#followers.endOffsetOf(replica)
       if (endOffset >= highWatermark) continue
-      const isJoining =
-        maximal.includes(replica) ||
+      const mustWaitForReplica =
+        maximalIsr.includes(replica) ||
         (this.#isCaughtUp(replica) && isEligible(this.#services.brokerOf(replica)))
-      if (isJoining) highWatermark = endOffset
+      if (mustWaitForReplica) highWatermark = endOffset
     }
     return highWatermark > this.highWatermark && this.log.advanceHighWatermark(highWatermark)
   }

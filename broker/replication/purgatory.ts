@@ -1,7 +1,7 @@
 /**
  * The purgatory, as in Kafka: waiting fetch requests that need more records, and produce requests that wait
- * for the high watermark. Each operation waits for changes of a list of partitions, for at most a maximum
- * time. It completes exactly once. The number of operations is limited.
+ * for the high watermark. Each operation watches a list of partitions and has a timeout. It completes exactly once. The
+ * number of operations is limited.
  */
 import { assert } from '../base/assert.ts'
 import type { Clock } from '../base/clock.ts'

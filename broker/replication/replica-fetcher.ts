@@ -39,7 +39,7 @@ const SESSION_ERRORS: ReadonlySet<ErrorName> = new Set([
   'FETCH_SESSION_TOPIC_ID_ERROR',
 ])
 
-/** Errors of a leader that has not replayed the latest metadata yet. */
+/** Errors that occur while the leader and this broker see different metadata. */
 const TRANSIENT_ERRORS: ReadonlySet<ErrorName> = new Set([
   'UNKNOWN_LEADER_EPOCH',
   'NOT_LEADER_OR_FOLLOWER',
@@ -368,8 +368,8 @@ export class ReplicaFetcher {
   }
 
   /**
-   * Handles a fetch offset outside the leader's log. Truncates the log to the leader's log end offset, or
-   * starts it again at the leader's log start offset.
+   * Handles OFFSET_OUT_OF_RANGE. A follower that is ahead truncates to the leader's log end offset. A follower that is
+   * behind the leader's log start offset discards its log and restarts there.
    */
   async #resetOffset(followed: FollowedPartition): Promise<void> {
     const { partition } = followed
@@ -466,8 +466,8 @@ function fetchPositionOf(partition: Partition, settings: FetcherSettings): Fetch
 }
 
 /**
- * Truncates the log towards the last offset at which both logs are identical. The next fetch checks the
- * result. Source: KIP-101, KIP-595.
+ * Truncates the log to the end of the last epoch that it shares with the leader. If the logs still diverge, the next
+ * fetch reports it. Source: KIP-101, KIP-595.
  */
 export function truncate(
   partition: Partition,

@@ -167,7 +167,7 @@ export class ReplicaManager {
       logger,
       brokerId,
       brokerEpoch,
-      unreportedReplicas: () => this.#unreported(),
+      unreportedReplicas: () => this.#unreportedReplicas(),
       send: options.assignReplicas,
       onFatal,
     })
@@ -234,10 +234,10 @@ export class ReplicaManager {
   /** The replica of a partition on this broker, or undefined. */
   find(topic: string, partition: number): Partition | undefined {
     if (!this.#backlog.isEmpty) this.#applyPending(topic, partition)
-    return this.#replicas(topic, partition)
+    return this.#findOpenReplica(topic, partition)
   }
 
-  #replicas(topic: string, partition: number): Partition | undefined {
+  #findOpenReplica(topic: string, partition: number): Partition | undefined {
     return this.#byTopic.get(topic)?.get(partition)
   }
 
@@ -259,7 +259,9 @@ export class ReplicaManager {
     throw new KafkaError('NOT_LEADER_OR_FOLLOWER')
   }
 
-  /** Applies a few changes of the image immediately, and all other changes in the background. */
+  /**
+   * Applies image changes to the replicas: as many as fit into one time slice immediately, the rest in the background.
+   */
   apply(changes: ImageChanges): void {
     this.#backlog.add(changes)
     if (this.#isCatchingUp) return
@@ -307,15 +309,15 @@ export class ReplicaManager {
   #applyPending(name: string, partition: number): void {
     const topic = this.#image.topics.get(name)
     const image = topic?.partitions[partition]
-    const existing = this.#replicas(name, partition)
+    const existing = this.#findOpenReplica(name, partition)
     if (topic !== undefined && image !== undefined) {
       if (existing?.image !== image) this.#update(topic, image)
     } else if (existing !== undefined) this.#remove(existing)
   }
 
   /**
-   * Moves the replica to another log directory of this broker. If the broker has no replica yet, a later
-   * replica is created in this directory. @throws KafkaError LOG_DIR_NOT_FOUND, KAFKA_STORAGE_ERROR,
+   * Moves the replica to another log directory of this broker. If the broker does not host the partition yet, it
+   * remembers the directory for when it does. @throws KafkaError LOG_DIR_NOT_FOUND, KAFKA_STORAGE_ERROR,
    * UNKNOWN_TOPIC_OR_PARTITION, REPLICA_NOT_AVAILABLE.
    */
   move(topic: string, partition: number, path: string): void {
@@ -349,9 +351,9 @@ export class ReplicaManager {
   /** Deletes the directories of replicas that were removed while this broker was stopped. */
   removeStrays(): void {
     for (const { topic, partition } of this.#logs.storedPartitions()) {
-      if (this.#replicas(topic, partition) !== undefined) continue
+      if (this.#findOpenReplica(topic, partition) !== undefined) continue
       const knownTopic = this.#image.topics.get(topic)
-      if (knownTopic !== undefined && this.#isReplica(knownTopic, partition)) continue // keep a replica whose log could not be opened
+      if (knownTopic !== undefined && this.#isReplica(knownTopic, partition)) continue // still assigned, but its log could not be opened
       this.#logger.info('deleting a replica that no longer belongs to this broker', { topic, partition })
       this.#logs.delete(topic, partition)
     }
@@ -445,7 +447,7 @@ export class ReplicaManager {
   }
 
   #update(topic: TopicImage, image: PartitionImage): void {
-    const existing = this.#replicas(topic.name, image.partition)
+    const existing = this.#findOpenReplica(topic.name, image.partition)
     if (!image.replicas.includes(this.brokerId)) {
       if (existing !== undefined) this.#remove(existing)
       this.#offline.delete(partitionDirectoryName(topic.name, image.partition))
@@ -453,10 +455,10 @@ export class ReplicaManager {
     }
     if (this.#isOffline(topic, image.partition)) return
     if (existing === undefined || existing.topicId !== topic.topicId) this.#openReplica(topic, image)
-    else this.#follow(existing, image)
+    else this.#applyPartitionImage(existing, image)
   }
 
-  #follow(partition: Partition, image: PartitionImage): void {
+  #applyPartitionImage(partition: Partition, image: PartitionImage): void {
     const wasLeader = partition.isLeader
     if (partition.image === image) return
     const hasBecomeLeader = partition.update(image)
@@ -467,7 +469,7 @@ export class ReplicaManager {
   }
 
   #openReplica(topic: TopicImage, image: PartitionImage): void {
-    const existing = this.#replicas(topic.name, image.partition)
+    const existing = this.#findOpenReplica(topic.name, image.partition)
     if (existing !== undefined) this.#remove(existing)
     this.#offline.delete(partitionDirectoryName(topic.name, image.partition))
     const settings = this.#topicSettings(topic.name)
@@ -531,7 +533,7 @@ export class ReplicaManager {
   /** Marks the replicas in a failed directory as offline, until the broker restarts. */
   markDirectoryOffline({ path, directoryId, logs }: FailedDirectory): void {
     const failedPartitions = [...this.partitions()].filter(({ log }) => logs.has(log))
-    this.#moves.afterFailure((partition) => failedPartitions.includes(partition))
+    this.#moves.cancelAfterDirectoryFailure((partition) => failedPartitions.includes(partition))
     for (const partition of failedPartitions) {
       const { topic, topicId } = partition
       this.#markOffline({ topic, topicId, partition: partition.partition, directoryId })
@@ -555,7 +557,7 @@ export class ReplicaManager {
   }
 
   /** Replicas whose directory is unknown to the controller. Empty with only one log directory. */
-  *#unreported(): Generator<UnreportedReplica> {
+  *#unreportedReplicas(): Generator<UnreportedReplica> {
     if (this.#logs.all.length === 1) return
     for (const { topicId, partition, image, log } of this.partitions()) {
       const directoryId = this.#logs.directoryOf(log)?.directoryId ?? null

@@ -28,7 +28,7 @@ describe('AlterReplicaLogDirs', () => {
     return errorNameOf(results[0]?.partitions[0]?.errorCode ?? -1)
   }
 
-  const placesOf = async (topic: string) => {
+  const locationsOf = async (topic: string) => {
     const request = { topics: [{ topic, partitions: [0] }] }
     const { results } = await cluster.call(describeLogDirs, request, { version: 4 })
     return results.flatMap(({ logDir, topics }) =>
@@ -44,7 +44,7 @@ describe('AlterReplicaLogDirs', () => {
   }
 
   const isAt = (path: string) => async () => {
-    const directories = await placesOf('t')
+    const directories = await locationsOf('t')
     return directories.length === 1 && directories[0]?.logDir === path && !directories[0].isFutureKey
   }
 
@@ -65,7 +65,7 @@ describe('AlterReplicaLogDirs', () => {
     async (version) => {
       await begin()
       for (let count = 0; count < 20; count += 1) await cluster.produce('t', batch(30_000))
-      const [currentDirectory] = await placesOf('t')
+      const [currentDirectory] = await locationsOf('t')
       const target = currentDirectory?.logDir === FIRST ? SECOND : FIRST
       for (const path of [target, currentDirectory?.logDir ?? FIRST, target]) {
         expect(await move(path, 't', version)).toBe('NONE')
@@ -86,13 +86,13 @@ describe('AlterReplicaLogDirs', () => {
   it('limits the rate, returns the future replica with its lag, and continues after a restart', async () => {
     await begin({ 'replica.alter.log.dirs.io.max.bytes.per.second': '1000' })
     for (let count = 0; count < 20; count += 1) await cluster.produce('t', batch(30_000))
-    const [currentDirectory] = await placesOf('t')
+    const [currentDirectory] = await locationsOf('t')
     const target = currentDirectory?.logDir === FIRST ? SECOND : FIRST
     expect(await move(target)).toBe('NONE')
     await cluster.until(async () =>
-      (await placesOf('t')).some((replica) => replica.isFutureKey && replica.partitionSize > 0),
+      (await locationsOf('t')).some((replica) => replica.isFutureKey && replica.partitionSize > 0),
     )
-    const copy = async () => (await placesOf('t')).find(({ isFutureKey }) => isFutureKey)
+    const copy = async () => (await locationsOf('t')).find(({ isFutureKey }) => isFutureKey)
     const previousCopy = await copy()
     expect(previousCopy).toMatchObject({ logDir: target })
     expect(previousCopy?.offsetLag).toBeGreaterThan(0)
@@ -110,7 +110,7 @@ describe('AlterReplicaLogDirs', () => {
     expect(await move(SECOND, 'nowhere')).toBe('UNKNOWN_TOPIC_OR_PARTITION')
     const disk = cluster.disks.get(1)
     if (disk === undefined) throw new TypeError('the broker has no disk')
-    const target = (await placesOf('t'))[0]?.logDir === FIRST ? SECOND : FIRST
+    const target = (await locationsOf('t'))[0]?.logDir === FIRST ? SECOND : FIRST
     disk.failWriteOf = (file) => file.startsWith(`${target}/`)
     expect(await move(target)).toBe('KAFKA_STORAGE_ERROR')
     await new Promise<void>((resolve) => systemClock.after(5, resolve))
@@ -118,7 +118,7 @@ describe('AlterReplicaLogDirs', () => {
     expect((await cluster.produce('t', batch(1))).errorCode).toBe(0)
   })
 
-  it('creates a new replica in the directory that was requested before the replica existed', async () => {
+  it('returns REPLICA_NOT_AVAILABLE for a partition that the broker does not host', async () => {
     cluster = await ClusterFixture.start({ logDirs: 2, brokers: 2 })
     await cluster.topic('t', { assignment: [2] })
     expect(await move(SECOND)).toBe('REPLICA_NOT_AVAILABLE')

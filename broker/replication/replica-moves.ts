@@ -1,6 +1,6 @@
 /**
  * Moves replicas between the log directories of this broker. A move copies the log in small steps into a
- * future replica, which then replaces the original. Requests of clients continue during the move. Source:
+ * future replica, which then replaces the original. The replica keeps serving clients during the move. Source:
  * KIP-113.
  *
  * Invariants: the copy replaces the original only when it has all batches of the original. All batches that
@@ -115,14 +115,14 @@ export class ReplicaMoves {
   }
 
   /** Cancels moves from or to a failed directory. */
-  afterFailure(hasFailed: (partition: Partition) => boolean): void {
+  cancelAfterDirectoryFailure(hasFailed: (partition: Partition) => boolean): void {
     for (const [partition, move] of this.#moves) {
       const isTargetGone = this.#logs.online.every(({ manager }) => manager !== move.manager)
       if (isTargetGone || hasFailed(partition)) this.#moves.delete(partition)
     }
   }
 
-  /** Stops copying. The next start continues the moves. */
+  /** Stops copying. The moves resume after the next startup. */
   stop(): void {
     this.#stopped.abort()
     this.#moves.clear()
@@ -239,7 +239,7 @@ function alignWithOriginal(log: PartitionLog, future: PartitionLog): void {
   }
   if (future.logEndOffset > log.logEndOffset) future.truncateTo(log.logEndOffset)
   if (future.logEndOffset < log.logStartOffset) {
-    const start = firstBatchAt(log, log.logStartOffset)
+    const start = batchBaseOffsetAt(log, log.logStartOffset)
     if (future.logEndOffset !== start) future.truncateFullyAndStartAt(start)
   }
   if (log.logStartOffset <= future.logEndOffset) future.advanceLogStartOffset(log.logStartOffset)
@@ -254,7 +254,7 @@ function copySlice(log: PartitionLog, future: PartitionLog): number {
     minOneMessage: true,
     upperBoundOffset: log.logEndOffset,
   })
-  assert(records.length > 0, 'a log that has not ended contains a batch', { from: fetchOffset })
+  assert(records.length > 0, 'a read below the log end offset returns a batch', { from: fetchOffset })
   const previousEnd = future.logEndOffset
   future.appendAsFollower(records)
   assert(future.logEndOffset > previousEnd, 'a slice contains a complete batch')
@@ -262,10 +262,9 @@ function copySlice(log: PartitionLog, future: PartitionLog): number {
 }
 
 /**
- * Returns the base offset of the batch that contains `offset`. If the log starts at `offset`, this is the
- * first batch.
+ * Returns the base offset of the batch that contains `offset`, or `offset` itself if no batch contains it.
  */
-function firstBatchAt(log: PartitionLog, offset: number): number {
+function batchBaseOffsetAt(log: PartitionLog, offset: number): number {
   if (offset >= log.logEndOffset) return offset
   const { records } = log.read({
     fetchOffset: offset,

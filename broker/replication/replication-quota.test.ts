@@ -12,7 +12,7 @@ describe('a replication quota', () => {
     expect(quotaOf(0).quota.isExceeded).toBe(false)
   })
 
-  it('measures the initial rate over at least all sample windows but one', () => {
+  it('measures the initial rate over at least N - 1 sample windows', () => {
     const { quota } = quotaOf(100)
     quota.record(1_000)
     expect(quota.isExceeded).toBe(false)

@@ -11,7 +11,7 @@ import { splitBatches } from '../wire/record-batch.ts'
 import { decodeRecords } from '../wire/record-batch-records.ts'
 
 /** Short intervals, so that the tests take milliseconds instead of seconds. */
-const FAST = {
+const SHORT_TIMEOUTS = {
   'broker.session.timeout.ms': '400',
   'broker.heartbeat.interval.ms': '100',
   'replica.lag.time.max.ms': '600',
@@ -22,7 +22,7 @@ const FAST = {
 let cluster: ClusterFixture | null = null
 
 async function start(configs: Readonly<Record<string, string>> = {}): Promise<ClusterFixture> {
-  cluster = await ClusterFixture.start({ brokers: 3, configs: { ...FAST, ...configs } })
+  cluster = await ClusterFixture.start({ brokers: 3, configs: { ...SHORT_TIMEOUTS, ...configs } })
   return cluster
 }
 
@@ -111,7 +111,7 @@ describe('replication', () => {
     expect(new Set(values)).toEqual(new Set(['kept', 'after']))
   })
 
-  it('rejects acks=all below min.insync.replicas and does not return the new records to consumers', async () => {
+  it('rejects acks=all below min.insync.replicas and hides acks=1 records from consumers', async () => {
     const fixture = await start()
     await fixture.topic('orders', { assignment: [[1, 2]], configs: { 'min.insync.replicas': '2' } })
     await fixture.produce('orders', record('safe'))
@@ -125,7 +125,7 @@ describe('replication', () => {
     await fixture.until(async () => (await valuesAt(fixture, 1)).length === 2)
   })
 
-  it('returns the latest offset only after the leader knows the offsets of the followers', async () => {
+  it('returns the latest offset from the new leader after a failover', async () => {
     const fixture = await start()
     await fixture.topic('orders', { assignment: [[1, 2]] })
     await fixture.produce('orders', record('a'))

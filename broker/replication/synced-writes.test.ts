@@ -52,7 +52,7 @@ const pause = () => new Promise((resolve) => setTimeout(resolve, 50))
 
 describe('a producer to a topic with flush.messages=1', () => {
   for (const acks of [1, -1]) {
-    it(`receives the response with acks=${acks} only after the sync, when consumers can also read the records`, async () => {
+    it(`receives the response with acks=${acks} only after the sync, and the records stay invisible until then`, async () => {
       const fixture = await start(1)
       await fixture.topic('orders', { configs: SYNCED })
       holdSyncs(fixture, 1)
@@ -114,7 +114,7 @@ describe('a producer to a topic with flush.messages=1', () => {
   })
 })
 
-/** The log end offset that the leader returns to followers. */
+/** Returns the leader's log end offset, using OffsetForLeaderEpoch. */
 async function logEndOf(fixture: ClusterFixture): Promise<number> {
   const { topics } = await fixture.call(
     offsetForLeaderEpoch,

@@ -5,7 +5,7 @@ import { describeLogDirs } from '../wire/generated/describe-log-dirs.ts'
 import { fetch } from '../wire/generated/fetch.ts'
 import { incrementalAlterConfigs } from '../wire/generated/incremental-alter-configs.ts'
 
-const FAST = {
+const SHORT_TIMEOUTS = {
   'broker.session.timeout.ms': '60000',
   'replica.lag.time.max.ms': '600',
   'replica.fetch.wait.max.ms': '50',
@@ -66,7 +66,7 @@ async function replicaBehind(
   throttles: Record<string, string>,
   throttle: { readonly broker: string; readonly rate: string },
 ): Promise<ClusterFixture> {
-  cluster = await ClusterFixture.start({ brokers: 2, configs: FAST })
+  cluster = await ClusterFixture.start({ brokers: 2, configs: SHORT_TIMEOUTS })
   const fixture = cluster
   await configure(fixture, BROKER_RESOURCE, throttle.broker, { [throttle.rate]: '1' })
   await fixture.topic('orders', { assignment: [[1, 2]], configs: throttles })
@@ -78,7 +78,7 @@ async function replicaBehind(
 
 describe('a throttled replica', () => {
   for (const role of ['leader', 'follower'] as const) {
-    it(`replicates at the limited rate of the ${role} and catches up later`, async () => {
+    it(`is slowed by the ${role} throttle and catches up when the rate is raised`, async () => {
       const broker = role === 'leader' ? '1' : '2'
       const rate = `${role}.replication.throttled.rate`
       const fixture = await replicaBehind(
@@ -105,7 +105,7 @@ describe('a throttled replica', () => {
   })
 
   it('replicates without a limit while it is in sync', async () => {
-    cluster = await ClusterFixture.start({ brokers: 2, configs: FAST })
+    cluster = await ClusterFixture.start({ brokers: 2, configs: SHORT_TIMEOUTS })
     const fixture = cluster
     await fixture.topic('orders', { assignment: [[1, 2]] })
     await configure(fixture, TOPIC_RESOURCE, 'orders', {
@@ -127,7 +127,7 @@ describe('a consumer with a rack id', () => {
     cluster = await ClusterFixture.start({
       brokers: 3,
       racks: ['north', 'south', 'west'],
-      configs: { ...FAST, ...configs },
+      configs: { ...SHORT_TIMEOUTS, ...configs },
     })
     await cluster.topic('orders', { assignment: [[1, 2]] })
     await cluster.produce('orders', record(10))
@@ -164,7 +164,7 @@ describe('a consumer with a rack id', () => {
     expect(answer?.records?.length).toBeGreaterThan(0)
   })
 
-  it('reads from the leader if the leader is in the same rack, or if no replica is', async () => {
+  it('reads from the leader if the leader is in its rack, or if its rack has no replica', async () => {
     const fixture = await racks(RACK_AWARE)
     for (const rackId of ['north', 'west', 'nowhere', '']) {
       const answer = await fetchFrom(fixture, { rackId })

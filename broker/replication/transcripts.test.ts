@@ -150,8 +150,8 @@ class ReplicaTranscript {
   }
 
   /**
-   * `decided leader|follower [epoch N] [replicas …] [isr …]`: the metadata log contains a change of the
-   * partition.
+   * `decided leader|follower [epoch N] [replicas …] [isr …]`: applies a partition change that the controller has
+   * committed.
    */
   #applyChange(words: EventWords): void {
     const { image } = this.#replica
