@@ -89,7 +89,7 @@ function replayStep(
     recordCount += replayBatch(records, header, { visitor, logger, fromOffset: fetchOffset })
     nextOffset = header.lastOffset + 1
   }
-  // Compaction has removed the last batches.
+  // If the read returned nothing, compaction has removed the remaining batches, so skip to the end.
   return { nextOffset: nextOffset === fetchOffset ? endOffset : nextOffset, recordCount }
 }
 

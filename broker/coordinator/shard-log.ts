@@ -1,7 +1,7 @@
 /**
- * The log of one shard. It is a partition of an internal topic that this broker leads. It loads the stored
- * records, appends new records and reports when they are committed. The shard serves requests only after the
- * log is loaded and before it is closed.
+ * The log of one coordinator shard: a partition of an internal topic, such as `__consumer_offsets`, that this broker
+ * leads. This class loads the stored records, appends new records and reports when they are committed. The shard serves
+ * requests only after the log is loaded and before it is closed.
  */
 import { assert } from '../base/assert.ts'
 import type { CancelTimer, Clock } from '../base/clock.ts'
@@ -21,7 +21,7 @@ export interface ShardLogOptions {
   readonly replicas: CoordinatorReplicas
   readonly clock: Clock
   readonly logger: Logger
-  /** Maximum time until the in-sync replicas have stored appended records. */
+  /** Maximum time to wait for appended records to be replicated to the ISR. */
   readonly commitTimeoutMs: () => number
 }
 
@@ -111,8 +111,8 @@ export class ShardLog {
     if (this.isCommitted) return Promise.resolve()
     const { partition } = this
     const lastOffset = this.#lastAppendedOffset
-    // Uses the current leader epoch. If this broker remains the leader, a new epoch truncates no records. If
-    // another broker becomes the leader, `closeSignal` aborts.
+    // Check against the current leader epoch, not the epoch of the append: if this broker is re-elected, no records are
+    // truncated. If another broker becomes the leader, `closeSignal` aborts.
     const state = () => partition.commitState(partition.leaderEpoch, lastOffset)
     return new Promise((resolve, reject) => {
       this.#options.replicas.wait(

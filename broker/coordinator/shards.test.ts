@@ -86,7 +86,7 @@ describe('the coordinator shards', () => {
     expect(shards.require('key').recordCount).toBe(1)
   })
 
-  it('load the stored records again after a reelection, unless `survivesReelection` returns true', () => {
+  it('reload the stored records after a reelection, unless `survivesReelection` is set', () => {
     for (const survivesReelection of [true, false]) {
       const { shards, move } = start(survivesReelection)
       move({})

@@ -37,8 +37,7 @@ export interface ShardsOptions<Shard extends CoordinatorShard> extends Omit<Shar
   readonly partitionOf: (key: string) => number
   readonly createShard: (log: ShardLog) => Shard
   /**
-   * Returns true to keep a loaded shard when this broker is elected again. Returns false to load the shard
-   * again.
+   * If true, a loaded shard is kept when this broker is re-elected as the partition's leader. If false, it is reloaded.
    */
   readonly survivesReelection: boolean
   readonly housekeeping: readonly Housekeeping[]
@@ -105,7 +104,7 @@ export class Shards<Shard extends CoordinatorShard> implements LeadershipListene
   require(key: string): Shard {
     const { topic, replicas, partitionOf } = this.#options
     const partition = partitionOf(key)
-    replicas.find(topic, partition) // Applies a pending leadership change.
+    replicas.find(topic, partition) // Called for its side effect: it applies a pending leadership change.
     const shard = this.#byPartition.get(partition)
     if (shard === undefined) throw new KafkaError('NOT_COORDINATOR')
     shard.log.requireActive()
@@ -113,8 +112,8 @@ export class Shards<Shard extends CoordinatorShard> implements LeadershipListene
   }
 
   /**
-   * Returns true if this broker also leads the next epoch. No other broker was the leader in between, so the
-   * state in memory still matches the log.
+   * Returns true if the shard can be kept because the leader epoch has increased by exactly one. No other broker was
+   * the leader in between, so the state in memory still matches the log.
    */
   #isReelected(partition: Partition): boolean {
     const log = this.find(partition.partition)?.log

@@ -2,7 +2,10 @@
 import { KafkaError } from '../wire/kafka-error.ts'
 import { MAX_ACKNOWLEDGEMENT_BATCHES } from './limits.ts'
 
-/** One entry of a request: one type for all offsets, or one type for each offset. */
+/**
+ * An offset range in a request. `acknowledgeTypes` has either a single type for the whole range, or one type per
+ * offset.
+ */
 export interface AcknowledgementBatch {
   readonly firstOffset: number
   readonly lastOffset: number
@@ -12,7 +15,7 @@ export interface AcknowledgementBatch {
 /** How a member acknowledges records. */
 export type AcknowledgeType = 'gap' | 'accept' | 'release' | 'reject' | 'renew'
 
-/** Types by number. Source: KIP-932, KIP-1222. */
+/** Acknowledge types, indexed by their protocol id. Source: KIP-932, KIP-1222. */
 const TYPES: readonly AcknowledgeType[] = ['gap', 'accept', 'release', 'reject', 'renew']
 
 const RENEW = 4

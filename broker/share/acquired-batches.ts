@@ -5,8 +5,8 @@ import type { AcquiredRange, BatchSpan } from './ranges.ts'
 const NO_RECORDS = Buffer.alloc(0)
 
 /**
- * Returns the offset ranges of complete batches, starting at `fetchOffset`. A gap between two batches belongs
- * to the second batch.
+ * Returns the offset ranges of complete batches, starting at `fetchOffset`. An offset gap between two batches counts as
+ * part of the later batch.
  */
 export function spansOf(records: Buffer, fetchOffset: number): BatchSpan[] {
   const spans: BatchSpan[] = []

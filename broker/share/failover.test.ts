@@ -1,6 +1,6 @@
 /**
- * Partition leaders and share coordinators fail while members read. Acknowledged records remain acknowledged.
- * All other records are delivered again.
+ * Tests failures of partition leaders and share coordinators while members consume. Acknowledged records remain
+ * acknowledged. All other records are delivered again.
  */
 import { afterEach, describe, expect, it } from 'vitest'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'
@@ -55,7 +55,7 @@ async function acquireFromLeader(
     const broker = await leaderOf('work', 2)
     if (broker < 0) return false
     const member = await ShareMember.join(cluster, { groupId: GROUP, memberId, topicId, broker })
-    // The metadata may still contain the stopped leader. Its connection is closed.
+    // The metadata might still name the stopped leader, in which case the fetch fails.
     const { responses } = await member.fetch({ maxWaitMs: 500 }).catch(() => ({ responses: [] }))
     const partition = responses[0]?.partitions[0]
     if (partition?.errorCode !== 0 || partition.acquiredRecords.length === 0) {
@@ -68,7 +68,7 @@ async function acquireFromLeader(
     ]
     return true
   })
-  if (result === null) throw new TypeError('records were acquired')
+  if (result === null) throw new TypeError('no records were acquired')
   return result
 }
 
@@ -117,7 +117,7 @@ describe('failover', () => {
 })
 
 describe('share states', () => {
-  it('are stored by one broker for the partition leaders on all brokers', async () => {
+  it('are stored by a single coordinator, whichever broker leads the partition', async () => {
     await start()
     for (const broker of [1, 2, 3]) {
       const topicId = await cluster.topic(`led-by-${broker}`, { assignment: [[broker]] })

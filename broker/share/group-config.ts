@@ -10,7 +10,7 @@ import {
 } from '../config/resolve.ts'
 import type { InFlightLimits } from './in-flight.ts'
 
-/** The start offset of a new group. */
+/** Where a new group starts to read (`share.auto.offset.reset`). */
 export type AutoOffsetReset =
   | { readonly kind: 'earliest' }
   | { readonly kind: 'latest' }

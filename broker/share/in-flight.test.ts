@@ -76,7 +76,7 @@ describe('in-flight records', () => {
     expect(inFlight.nextFetchOffset()).toBe(11)
   })
 
-  it('do not exceed the maximum number of locks, and can grow again when the start offset advances', () => {
+  it('are limited to the maximum number of locks until the start offset advances', () => {
     const inFlight = createInFlight()
     expect(acquire(inFlight, 199)).toEqual([[0, 99, 1]])
     expect(inFlight.nextFetchOffset()).toBeNull()
@@ -228,7 +228,7 @@ class Model {
 }
 
 describe('in-flight records of random members', () => {
-  it.each(testSeeds(30))('keep the invariants (seed %i)', (seed) => {
+  it.each(testSeeds(30))('satisfy the invariants (seed %i)', (seed) => {
     const random = new SeededRandom(seed)
     const limits = { maxDeliveryCount: 2 + random.below(4), maxRecordLocks: 20 + random.below(60) }
     const end = 200

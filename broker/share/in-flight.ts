@@ -7,9 +7,9 @@
  * acquired an offset; the delivery count never exceeds the limit; acknowledged and archived records are never
  * acquired again.
  *
- * A range keeps a change in `pending` until the change is stored or rolled back. Source: KIP-932. Kafka
- * stores the acquired batches, and splits a batch into single offsets if their states differ. This class
- * stores ranges instead, and merges adjacent ranges with the same state.
+ * A state change stays in the range's `pendingTransition` until the share coordinator has stored it, or until it is
+ * rolled back. Source: KIP-932. Kafka stores the acquired batches, and splits a batch into single offsets if their
+ * states differ. This class stores ranges instead, and merges adjacent ranges with the same state.
  */
 import { assert } from '../base/assert.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
@@ -35,7 +35,7 @@ import type { StateBatch } from './state-batches.ts'
 /** A request to acquire records. */
 export interface AcquireOptions {
   readonly memberId: string
-  /** Maximum number of records. The last batch is acquired completely if `isStrict` is false. */
+  /** Maximum number of records. Unless `isStrict` is set, the limit is exceeded to include the whole last batch. */
   readonly maxRecords: number
   readonly isStrict: boolean
   /** Maximum number of records in an acquired range of the response. */
@@ -128,7 +128,8 @@ export class InFlight {
       for (const piece of this.#availablePieces(Math.max(this.#startOffset, span.first), span.last)) {
         if (options.isStrict && remainingCount <= 0) break
         const maxAfterFailures = limitAfterFailures(piece, sizeOf(span), this.#limits().maxDeliveryCount)
-        // Records with repeated failures are delivered separately, so that they do not affect other records.
+        // Records that have failed repeatedly are delivered on their own, so that a poison record does not make others
+        // fail with it.
         if (maxAfterFailures !== null && acquiredRanges.length > 0)
           return this.#mergeAfterAcquire(acquiredRanges)
         const maxCount = Math.min(options.isStrict ? remainingCount : Infinity, maxAfterFailures ?? Infinity)
@@ -277,7 +278,7 @@ export class InFlight {
   }
 
   /**
-   * Returns the parts of the ranges within the offsets. @throws KafkaError if the member has not acquired all
+   * Returns the ranges, clipped to `first` and `last`. @throws KafkaError if the member has not acquired all
    * of them.
    */
   #acquiredPieces(first: number, last: number, memberId: string): readonly Range[] {
@@ -305,7 +306,7 @@ export class InFlight {
     return pieces
   }
 
-  /** The parts of the ranges within the offsets. */
+  /** Returns the ranges, clipped to `first` and `last`. */
   #pieces(first: number, last: number): Range[] {
     const pieces: Range[] = []
     for (let index = this.#indexOf(first); index < this.#ranges.length; index += 1) {
@@ -340,7 +341,7 @@ export class InFlight {
     )
   }
 
-  /** Inserts a range and removes the parts that it overlaps. */
+  /** Inserts a range, replacing the parts of existing ranges that it overlaps. */
   #replace(range: Range): void {
     assert(range.first <= range.last, 'a range has offsets')
     assert(range.first <= this.endOffset + 1, 'ranges leave no gap')

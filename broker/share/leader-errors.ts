@@ -1,8 +1,8 @@
 import { KafkaError } from '../wire/kafka-error.ts'
 
 /**
- * Converts an error of the share coordinator to the error for members of the group. A retriable error becomes
- * COORDINATOR_NOT_AVAILABLE, and the records remain acquired by the same member. Other errors become
+ * Converts a share coordinator error to the error that the partition leader returns to group members. A retriable error
+ * becomes COORDINATOR_NOT_AVAILABLE, and the records remain acquired by the same member. Other errors become
  * UNKNOWN_SERVER_ERROR.
  *
  * Source: SharePartition.fetchPersisterError. Kafka returns UNKNOWN_SERVER_ERROR for retriable errors too.

@@ -10,7 +10,7 @@ export const MAX_SESSION_PARTITIONS = 10_000
 /** Maximum number of acknowledged offset ranges per partition in a request. */
 export const MAX_ACKNOWLEDGEMENT_BATCHES = 10_000
 
-/** Maximum number of changes of a share partition that wait for the share coordinator. */
+/** Maximum number of state changes per share partition that are queued for the share coordinator. */
 export const MAX_WAITING_CHANGES = 10_000
 
 /**
@@ -20,8 +20,8 @@ export const MAX_WAITING_CHANGES = 10_000
 export const MAX_RANGES = 50_000
 
 /**
- * Maximum number of consecutive reads in a fetch that return only aborted records. After that, the fetch
- * waits.
+ * Maximum number of consecutive log reads that find only aborted records. After that, the fetch returns no records for
+ * the partition.
  */
 export const MAX_EMPTY_READS = 16
 
@@ -47,7 +47,7 @@ export const MAX_PERSIST_ATTEMPTS = 40
 export const PERSIST_BACKOFF_MS = 20
 export const MAX_PERSIST_BACKOFF_MS = SECOND_MS
 
-/** Maximum number of pending requests of a broker to share coordinators. */
+/** Maximum number of pending requests from one broker to share coordinators. */
 export const MAX_PENDING_PERSISTS = 10_000
 
 /** Maximum number of share partitions in a request to a share coordinator. */
@@ -59,5 +59,8 @@ export const MAX_PERSIST_RANGES = 20_000
 /** Interval at which old records in `__share_group_state` are deleted. */
 export const PRUNE_INTERVAL_MS = 5 * MINUTE_MS
 
-/** Maximum number of old snapshots to rewrite per interval. Earlier records can then be deleted. */
+/**
+ * Maximum number of old snapshots to rewrite per prune interval. Rewriting them makes the records before them
+ * deletable.
+ */
 export const MAX_REWRITTEN_SNAPSHOTS = 1_000

@@ -33,7 +33,7 @@ export interface AcquiredRange {
   readonly deliveryCount: number
 }
 
-/** Offsets of a batch in the log. They include the offset gap before the batch. Compaction can create such a gap. */
+/** The offset range of a batch in the log, including any gap that compaction has left before it. */
 export interface BatchSpan {
   readonly first: number
   readonly last: number
@@ -105,8 +105,7 @@ export function toStateBatch(range: Pick<Range, 'first' | 'last' | 'state' | 'de
 }
 
 /**
- * Converts a stored number to a state. The state `acquired` is not stored. An unknown number counts as
- * available.
+ * Converts a stored state id to a state. `acquired` is never stored. An unknown id counts as available.
  */
 export function stateOf(id: number): RecordState {
   if (id === RECORD_STATE_IDS.acknowledged) return 'acknowledged'

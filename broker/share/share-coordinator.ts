@@ -1,6 +1,6 @@
 /**
- * The share coordinator of one broker. For each share partition, it stores the start offset and the delivery
- * states of the following records. It does not store members and acquired records.
+ * The share coordinator of one broker. For each share partition, it stores the start offset and the delivery states of
+ * the records after it. It does not store members or record locks.
  *
  * Invariants: a response is sent after the change is committed; requests with an old leader epoch or state
  * epoch are fenced. Source: KIP-932.
@@ -77,13 +77,13 @@ export class ShareCoordinator implements LeadershipListener, ShareStateStore {
     const shard = this.#shardOf(key)
     const state = shard.table.read(key, leaderEpoch)
     this.#requirePartition(key)
-    await shard.store(shard.table.recordOfLeader(key, leaderEpoch, this.#rule))
+    await shard.store(shard.table.recordOfLeaderEpoch(key, leaderEpoch, this.#snapshotRule))
     return state
   }
 
   async write(key: SharePartitionKey, change: StateChange): Promise<void> {
     const shard = this.#shardOf(key)
-    const record = shard.table.recordOfChange(key, change, this.#rule)
+    const record = shard.table.recordOfChange(key, change, this.#snapshotRule)
     this.#requirePartition(key)
     await shard.store(record)
   }
@@ -93,7 +93,7 @@ export class ShareCoordinator implements LeadershipListener, ShareStateStore {
     start: { readonly stateEpoch: number; readonly startOffset: number },
   ): Promise<void> {
     const shard = this.#shardOf(key)
-    const record = shard.table.recordOfStart(key, start, this.#options.clock.nowMs())
+    const record = shard.table.recordOfInitialization(key, start, this.#options.clock.nowMs())
     this.#requirePartition(key)
     await shard.store(record)
   }
@@ -106,7 +106,7 @@ export class ShareCoordinator implements LeadershipListener, ShareStateStore {
   async summarize(key: SharePartitionKey): Promise<StateSummary> {
     const shard = this.#shardOf(key)
     const summary = shard.table.summary(key)
-    // The response must contain only committed state.
+    // Wait until pending writes are committed, so that the response contains only committed state.
     await shard.store(null)
     return summary
   }
@@ -126,7 +126,7 @@ export class ShareCoordinator implements LeadershipListener, ShareStateStore {
     }
   }
 
-  get #rule(): SnapshotRule {
+  get #snapshotRule(): SnapshotRule {
     return { updatesPerSnapshot: this.#options.updatesPerSnapshot(), nowMs: this.#options.clock.nowMs() }
   }
 

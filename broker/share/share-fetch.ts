@@ -92,33 +92,33 @@ function readableBytesOf(sharePartition: SharePartition, maxBytes: number): numb
   try {
     return sharePartition.readableBytes(maxBytes)
   } catch (error) {
-    // The read for the response throws this error again and returns it to the client.
+    // Complete the fetch now. The actual read will hit the same error and return it to the client.
     if (error instanceof KafkaError) return Number.POSITIVE_INFINITY
     throw error
   }
 }
 
 function acquireAll(targets: readonly FetchTarget[], options: ShareFetchOptions): ShareFetchResult[] {
-  let leftBytes = options.maxBytes()
+  let remainingBytes = options.maxBytes()
   let remainingRecords = options.maxRecords
   let hasRecords = false
   return targets.map((target) => {
     const error = errorOf(target)
     const { partition, sharePartition: shared } = target
     if (error !== null || shared === null) return { ...NO_RECORDS, partition, error }
-    if (remainingRecords <= 0 || (leftBytes <= 0 && hasRecords))
+    if (remainingRecords <= 0 || (remainingBytes <= 0 && hasRecords))
       return { ...NO_RECORDS, partition, error: null }
     try {
       const result = shared.acquire({
         memberId: options.member.memberId,
-        maxBytes: Math.max(0, Math.min(leftBytes, MAX_PARTITION_READ_BYTES)),
+        maxBytes: Math.max(0, Math.min(remainingBytes, MAX_PARTITION_READ_BYTES)),
         minOneMessage: !hasRecords,
         maxRecords: remainingRecords,
         batchSize: options.batchSize,
         isStrict: options.isStrict,
         allocate: options.allocate,
       })
-      leftBytes -= result.records.length
+      remainingBytes -= result.records.length
       for (const { first, last } of result.acquired) remainingRecords -= last - first + 1
       hasRecords ||= result.acquired.length > 0
       return { ...result, partition, error: null }

@@ -56,7 +56,7 @@ export interface AcquiredRecords {
 
 type Phase = 'loading' | 'active' | 'ended'
 
-/** Changes that wait until the previous change is stored. */
+/** State changes that are queued behind the write in progress. */
 interface WaitingChange {
   readonly changes: readonly StateBatch[]
   readonly resolve: () => void
@@ -133,7 +133,7 @@ export class SharePartition {
     for (let attempt = 0; attempt < MAX_EMPTY_READS; attempt += 1) {
       const offset = this.#nextOffset()
       if (offset === null) return NO_RECORDS
-      const inFlight = this.#active
+      const inFlight = this.#activeInFlight
       const records = this.#readAt(offset, request)
       const spans = spansOf(records, offset)
       if (spans.length === 0) return NO_RECORDS
@@ -146,10 +146,10 @@ export class SharePartition {
         lockUntilMs: clock.monotonicMs() + config().recordLockDurationMs,
         spans,
       })
-      const visibleRecords = this.#withoutAborted(records, offset, acquiredRanges)
+      const visibleRanges = this.#withoutAborted(records, offset, acquiredRanges)
       this.#scheduleExpiry()
-      if (visibleRecords.length > 0)
-        return { records: batchesAround(records, visibleRecords), acquired: visibleRecords }
+      if (visibleRanges.length > 0)
+        return { records: batchesAround(records, visibleRanges), acquired: visibleRanges }
     }
     return NO_RECORDS
   }
@@ -158,7 +158,7 @@ export class SharePartition {
   async acknowledge(memberId: string, batches: readonly AcknowledgementBatch[]): Promise<void> {
     const { clock, config } = this.#options
     const renewUntilMs = clock.monotonicMs() + config().recordLockDurationMs
-    const transition = this.#active.acknowledge(memberId, batches, renewUntilMs)
+    const transition = this.#activeInFlight.acknowledge(memberId, batches, renewUntilMs)
     this.#scheduleExpiry()
     await this.#storeTransition(transition)
   }
@@ -166,7 +166,7 @@ export class SharePartition {
   /** Releases all records of a member. Rejects with KafkaError when the change cannot be stored. */
   async release(memberId: string): Promise<void> {
     if (this.#phase !== 'active') return
-    await this.#storeTransition(this.#active.release(memberId))
+    await this.#storeTransition(this.#activeInFlight.release(memberId))
   }
 
   /** Closes the share partition. All later requests fail with `reason`. */
@@ -184,7 +184,7 @@ export class SharePartition {
   }
 
   /** @throws KafkaError while the share partition is loading or after it has closed. */
-  get #active(): InFlight {
+  get #activeInFlight(): InFlight {
     if (this.#failure !== null) throw this.#failure
     if (this.#inFlight === null)
       throw new KafkaError('NOT_LEADER_OR_FOLLOWER', 'The share partition is loading')
@@ -250,7 +250,7 @@ export class SharePartition {
     if (this.#isolation !== 'readCommitted' || !log.hasAbortedTransactions) return acquiredRanges
     const spans = abortedSpans(records, (end) => log.abortedTransactions(fetchOffset, end))
     if (spans.length === 0) return acquiredRanges
-    const inFlight = this.#active
+    const inFlight = this.#activeInFlight
     for (const { first, last } of spans) inFlight.archive(first, last)
     return acquiredRanges.flatMap((range) => partsOutside(range, spans))
   }
@@ -270,7 +270,7 @@ export class SharePartition {
       throw asLeaderError(error)
     }
     if (this.#phase === 'ended') return
-    this.#active.commit(transition.id)
+    this.#activeInFlight.commit(transition.id)
     this.#scheduleExpiry()
     this.#options.onChange()
   }
@@ -294,7 +294,7 @@ export class SharePartition {
     while (this.#waiting.length > 0) {
       const waitingChanges = this.#waiting.splice(0)
       try {
-        const inFlight = this.#active
+        const inFlight = this.#activeInFlight
         await this.#options.store.write(this.key, {
           stateEpoch: this.#stateEpoch,
           leaderEpoch: this.leaderEpoch,
@@ -320,7 +320,7 @@ export class SharePartition {
 
   #scheduleExpiry(): void {
     if (this.#phase !== 'active') return
-    const atMs = this.#active.nextLockExpiryMs()
+    const atMs = this.#activeInFlight.nextLockExpiryMs()
     if (atMs === this.#expiryAtMs) return
     this.#cancelExpiry()
     this.#expiryAtMs = atMs
@@ -335,7 +335,7 @@ export class SharePartition {
   #expire(): void {
     this.#expiryAtMs = null
     if (this.#phase !== 'active') return
-    const changes = this.#active.expireLocks(this.#options.clock.monotonicMs())
+    const changes = this.#activeInFlight.expireLocks(this.#options.clock.monotonicMs())
     this.#scheduleExpiry()
     if (changes.length === 0) return
     this.#options.onChange()

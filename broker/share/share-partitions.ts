@@ -48,11 +48,11 @@ export class SharePartitions implements LeadershipListener {
   }
 
   onLeader(partition: Partition): void {
-    this.#closeAll(partition.topic, partition.partition)
+    this.#closeForPartition(partition.topic, partition.partition)
   }
 
   onNotLeader(topic: string, partition: number): void {
-    this.#closeAll(topic, partition)
+    this.#closeForPartition(topic, partition)
   }
 
   stop(): void {
@@ -108,7 +108,7 @@ export class SharePartitions implements LeadershipListener {
         try {
           await this.find({ groupId: session.groupId, topicId, partition })?.release(session.memberId)
         } catch (error) {
-          if (!(error instanceof KafkaError)) throw error // the share partition has logged a KafkaError
+          if (!(error instanceof KafkaError)) throw error // a KafkaError was already logged by the share partition
         }
       }),
     ) // the number of promises is limited by MAX_SESSION_PARTITIONS
@@ -124,14 +124,14 @@ export class SharePartitions implements LeadershipListener {
   }
 
   /**
-   * Closes the share partitions of a group that has no sessions. The stored state may be reset before the
-   * next session.
+   * Closes the share partitions of a group that has no sessions. An admin might reset the offsets while the group is
+   * empty, so the next session must reload the state.
    */
   #closeGroup(groupId: string): void {
     for (const groups of Array.from(this.#partitions.values())) groups.get(groupId)?.close()
   }
 
-  #closeAll(topic: string, partition: number): void {
+  #closeForPartition(topic: string, partition: number): void {
     const groups = this.#partitions.get(`${topic}/${partition}`)
     if (groups === undefined) return
     for (const sharePartition of Array.from(groups.values())) sharePartition.close()

@@ -30,7 +30,7 @@ export interface ShareServiceOptions {
   readonly groupConfig: (groupId: string) => ShareGroupConfig
 }
 
-/** Implements share groups on one broker for the request handlers. */
+/** The entry point through which request handlers use this broker's share group components. */
 export class ShareService {
   /** The share coordinator of this broker. */
   readonly coordinator: ShareCoordinator

@@ -49,7 +49,7 @@ describe('configs of share groups', () => {
 describe('keys of share partitions', () => {
   const topicId = 'AAECAwQFBgcICQoLDA0ODw'
 
-  it('are recognized among other coordinator keys', () => {
+  it('are distinguished from other FindCoordinator keys', () => {
     expect(isCoordinatorKey(coordinatorKeyOf({ groupId: 'a:b', topicId, partition: 7 }))).toBe(true)
     for (const key of [
       '',

@@ -37,7 +37,7 @@ describe('combine', () => {
   })
 
   it.each(Array.from({ length: 50 }, (_, index) => index + 1))(
-    'returns the same result as a calculation for each offset (seed %i)',
+    'matches a simple per-offset model (seed %i)',
     (seed) => {
       const random = new SeededRandom(seed)
       const expected = new Map<number, StateBatch>()

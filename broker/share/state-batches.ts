@@ -2,7 +2,7 @@
  * Combines the stored states of offset ranges with changes. The functions are pure.
  *
  * For each offset, the result is the state with the higher delivery count or, if equal, the higher delivery
- * state. So repeated and late changes have no effect. Source: KIP-932, PersisterStateBatchCombiner.
+ * state. Retried and delayed changes therefore have no effect. Source: KIP-932, PersisterStateBatchCombiner.
  */
 import { assert } from '../base/assert.ts'
 

@@ -1,7 +1,6 @@
 /**
- * Sends requests to the share coordinators, on this broker or on other brokers. It combines requests to the
- * same broker, and retries while a coordinator moves. For each group and type of request, there is one
- * request per broker at a time, in order.
+ * Sends requests to the share coordinators, on this broker or on other brokers. It batches requests to the same broker,
+ * and retries while a coordinator moves. To preserve order, at most one request is in flight per broker, group and API.
  */
 import type { Clock } from '../base/clock.ts'
 import type { BrokerChannels } from '../net/broker-channels.ts'
@@ -38,7 +37,7 @@ export interface ShareStateClientOptions {
   readonly coordinatorOf: (coordinatorKey: string) => number | null
 }
 
-/** The client sends a request again after these errors. The coordinator is moving, loading or not reachable. */
+/** Errors after which the client retries: the coordinator is moving, loading or not reachable. */
 const RETRIABLE: ReadonlySet<ErrorName> = new Set([
   'NOT_COORDINATOR',
   'COORDINATOR_NOT_AVAILABLE',
@@ -50,13 +49,13 @@ const RETRIABLE: ReadonlySet<ErrorName> = new Set([
 
 interface WaitingRequest {
   readonly item: StateRpcItem<unknown>
-  /** Number of ranges, which limits the size of a request. */
+  /** Number of offset ranges in the item. It counts towards `MAX_PERSIST_RANGES`. */
   readonly rangeCount: number
   readonly resolve: (value: unknown) => void
   readonly reject: (error: Error) => void
 }
 
-/** An operation, as a call to the local coordinator and as a request to another broker. */
+/** An operation in two forms: a direct call for the local coordinator, and a request for a remote one. */
 interface StateOperation<Part, Value> {
   readonly local: (store: ShareStateStore) => Promise<Value>
   readonly rpc: StateRpc<Part, Value>
@@ -65,7 +64,7 @@ interface StateOperation<Part, Value> {
   readonly rangeCount?: number
 }
 
-/** Waiting requests of one type to one broker for one group. */
+/** The queued requests for one combination of API, broker and group. */
 interface RequestQueue {
   readonly waiting: WaitingRequest[]
   isBusy: boolean

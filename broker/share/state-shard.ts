@@ -8,7 +8,7 @@ import { decodeShareStateRecord, encodeShareStateRecord, type ShareStateRecord }
 import type { SharePartitionKey } from './state-store.ts'
 import { StateTable } from './state-table.ts'
 
-/** The states in one partition. The table creates records; the shard appends and replays them. */
+/** A shard of the share coordinator. `StateTable` creates the records; the shard appends and replays them. */
 export class StateShard implements CoordinatorShard {
   readonly log: ShardLog
   readonly table = new StateTable()
@@ -47,8 +47,8 @@ export class StateShard implements CoordinatorShard {
       const firstNeededOffset = Math.min(this.table.oldestSnapshotOffset ?? endOffset, log.highWatermark)
       if (firstNeededOffset > log.logStartOffset) partition.deleteRecordsBefore(firstNeededOffset)
     }
-    // If there are many outdated records, write the oldest snapshots again. The next run can then delete
-    // these records.
+    // If there are many outdated records, rewrite the oldest snapshots at the end of the log. The next run can then
+    // delete everything before them.
     if (endOffset - log.logStartOffset <= 2 * this.table.size) return
     for (const key of this.table.snapshotsBefore(endOffset - this.table.size, MAX_REWRITTEN_SNAPSHOTS)) {
       const snapshot = this.table.recordOfSnapshot(key, this.#clock.nowMs())

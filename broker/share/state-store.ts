@@ -12,7 +12,7 @@ export interface SharePartitionKey {
   readonly partition: number
 }
 
-/** The start offset of a state before the first delivery. */
+/** Placeholder for the start offset of a share partition that has not delivered any record yet. */
 export const NO_START_OFFSET = -1
 
 /** The epoch is unknown or is not checked. */

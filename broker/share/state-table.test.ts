@@ -39,7 +39,7 @@ class EncodingTable {
   }
 
   initialize(stateEpoch = 1, startOffset = 0) {
-    return this.apply(this.table.recordOfStart(KEY, { stateEpoch, startOffset }, 5))
+    return this.apply(this.table.recordOfInitialization(KEY, { stateEpoch, startOffset }, 5))
   }
 
   write(options: Partial<StateChange> = {}) {
@@ -78,8 +78,8 @@ describe('states of share partitions', () => {
   it('fence an older leader after a newer leader has read the state', () => {
     const table = new EncodingTable()
     table.initialize()
-    expect(table.apply(table.table.recordOfLeader(KEY, 4, RULE))).toBe('update')
-    expect(table.table.recordOfLeader(KEY, 4, RULE)).toBeNull()
+    expect(table.apply(table.table.recordOfLeaderEpoch(KEY, 4, RULE))).toBe('update')
+    expect(table.table.recordOfLeaderEpoch(KEY, 4, RULE)).toBeNull()
     expect(() => table.write({ leaderEpoch: 3 })).toThrow(errorNamed('FENCED_LEADER_EPOCH'))
     expect(() => table.table.read(KEY, 3)).toThrow(errorNamed('FENCED_LEADER_EPOCH'))
     expect(table.write({ leaderEpoch: 4 })).toBe('update')
@@ -102,19 +102,19 @@ describe('states of share partitions', () => {
     expect(table.table.read(KEY, 0).startOffset).toBe(10)
   })
 
-  it('are the same after updates and after a snapshot', () => {
-    const inChanges = new EncodingTable()
-    inChanges.initialize()
+  it('are the same whether they are built from updates or from a snapshot', () => {
+    const fromUpdates = new EncodingTable()
+    fromUpdates.initialize()
     const batches = [{ firstOffset: 2, lastOffset: 4, deliveryState: 2, deliveryCount: 1 }]
-    inChanges.write({ startOffset: 1, deliveryCompleteCount: 3, batches, leaderEpoch: 2 })
-    const asSnapshot = new EncodingTable()
-    asSnapshot.apply(inChanges.table.recordOfSnapshot(KEY, 9))
-    expect(asSnapshot.table.read(KEY, 2)).toEqual(inChanges.table.read(KEY, 2))
-    expect(asSnapshot.table.summary(KEY)).toEqual(inChanges.table.summary(KEY))
-    expect(() => asSnapshot.table.read(KEY, 1)).toThrow(errorNamed('FENCED_LEADER_EPOCH'))
+    fromUpdates.write({ startOffset: 1, deliveryCompleteCount: 3, batches, leaderEpoch: 2 })
+    const fromSnapshot = new EncodingTable()
+    fromSnapshot.apply(fromUpdates.table.recordOfSnapshot(KEY, 9))
+    expect(fromSnapshot.table.read(KEY, 2)).toEqual(fromUpdates.table.read(KEY, 2))
+    expect(fromSnapshot.table.summary(KEY)).toEqual(fromUpdates.table.summary(KEY))
+    expect(() => fromSnapshot.table.read(KEY, 1)).toThrow(errorNamed('FENCED_LEADER_EPOCH'))
   })
 
-  it('are removed together with the epochs', () => {
+  it('forget their epochs when they are removed', () => {
     const table = new EncodingTable()
     table.initialize(5)
     table.apply(table.table.recordOfRemoval(KEY))

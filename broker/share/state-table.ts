@@ -78,7 +78,11 @@ export class StateTable {
   }
 
   /** Returns the record that stores a new leader epoch, or null if it is already stored. */
-  recordOfLeader(key: SharePartitionKey, leaderEpoch: number, rule: SnapshotRule): ShareStateRecord | null {
+  recordOfLeaderEpoch(
+    key: SharePartitionKey,
+    leaderEpoch: number,
+    rule: SnapshotRule,
+  ): ShareStateRecord | null {
     const entry = this.#require(key, 'Read')
     if (leaderEpoch === NO_EPOCH || entry.leaderEpoch === leaderEpoch) return null
     return this.#recordOf(
@@ -117,7 +121,7 @@ export class StateTable {
   }
 
   /** @throws KafkaError FENCED_STATE_EPOCH, COORDINATOR_NOT_AVAILABLE when `MAX_STATES_PER_PARTITION` is reached. */
-  recordOfStart(
+  recordOfInitialization(
     key: SharePartitionKey,
     start: { readonly stateEpoch: number; readonly startOffset: number },
     nowMs: number,
@@ -181,7 +185,7 @@ export class StateTable {
       })
       return
     }
-    // The log no longer contains the snapshot, because the state was removed. The tombstone follows.
+    // Ignore an update whose snapshot was pruned. A newer snapshot or a tombstone follows later in the log.
     if (existing === undefined) return
     this.#entries.set(id, {
       ...existing,

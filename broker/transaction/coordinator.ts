@@ -39,10 +39,12 @@ export const TRANSACTIONS_TOPIC = '__transaction_state'
 /** Maximum length of a transactional id, in characters. The record key stores at most 32,767 bytes. */
 const MAX_TRANSACTIONAL_ID_LENGTH = 8_000
 
-/** A request waits for at most this many pending state transitions. If there are more, the client must retry. */
+/**
+ * How many times a request waits for another state change of its transaction before it fails with a retriable error.
+ */
 const MAX_TRANSITION_WAITS = 100
 
-/** Maximum time to wait until the in-sync replicas have stored a change. */
+/** Maximum time to wait for a state change to be replicated to the ISR. */
 const COMMIT_TIMEOUT_MS = 5_000
 
 /** Backoff before the coordinator retries storing a completed transaction. */
@@ -86,7 +88,7 @@ export class TransactionCoordinator implements LeadershipListener {
     const { replicas, logger, partitionOf, transactionVersion } = options
     const { clock } = options.runtime
     const { abortIntervalMs, expirationIntervalMs } = options.settings()
-    const onLoaded = (shard: TransactionShard) => this.#resume(shard)
+    const onLoaded = (shard: TransactionShard) => this.#completePreparedTransactions(shard)
     this.#shards = new Shards({
       topic: TRANSACTIONS_TOPIC,
       partitionOf,
@@ -130,7 +132,7 @@ export class TransactionCoordinator implements LeadershipListener {
   async initProducer(request: {
     readonly transactionalId: string
     readonly timeoutMs: number
-    /** The current producer id and epoch of the client, or -1 for both. */
+    /** The producer id and epoch that the client has now; -1 for both if it has none. */
     readonly expectedProducer: ProducerIdentity
   }): Promise<ProducerIdentity> {
     const { transactionalId, timeoutMs, expectedProducer } = request
@@ -140,7 +142,7 @@ export class TransactionCoordinator implements LeadershipListener {
     }
     const current = shard.find(transactionalId)
     if (current === undefined) return this.#create(shard, transactionalId, timeoutMs)
-    if (shard.isChanging(transactionalId) || isEnding(current))
+    if (shard.hasPendingChange(transactionalId) || isEnding(current))
       throw new KafkaError('CONCURRENT_TRANSACTIONS')
     requireKnownId(current, expectedProducer)
     if (current.state === 'Ongoing') {
@@ -178,7 +180,7 @@ export class TransactionCoordinator implements LeadershipListener {
     addition: { readonly partitions: TransactionPartitions; readonly clientVersion: number },
   ): Promise<void> {
     const shard = this.#shardOf(transactionalId)
-    for (let changeCount = 0; shard.isChanging(transactionalId); changeCount += 1) {
+    for (let changeCount = 0; shard.hasPendingChange(transactionalId); changeCount += 1) {
       await waitForChange(shard, transactionalId, changeCount)
     }
     const current = this.#requireTransaction(shard, transactionalId, producer)
@@ -195,7 +197,7 @@ export class TransactionCoordinator implements LeadershipListener {
    */
   async partitionsOf(transactionalId: string, producer: ProducerIdentity): Promise<TransactionPartitions> {
     const shard = this.#shardOf(transactionalId)
-    for (let changeCount = 0; shard.isChanging(transactionalId); changeCount += 1) {
+    for (let changeCount = 0; shard.hasPendingChange(transactionalId); changeCount += 1) {
       await waitForChange(shard, transactionalId, changeCount)
     }
     const { state, partitions } = this.#requireTransaction(shard, transactionalId, producer)
@@ -204,8 +206,8 @@ export class TransactionCoordinator implements LeadershipListener {
   }
 
   /**
-   * Commits or aborts a transaction. Resolves when the decision is committed, before the markers are written. Returns
-   * the producer id and epoch for the next transaction. Rejects with KafkaError.
+   * Commits or aborts a transaction. Resolves when the PrepareCommit or PrepareAbort record is replicated, before the
+   * markers are written. Returns the producer id and epoch for the next transaction. Rejects with KafkaError.
    */
   async endTransaction(
     transactionalId: string,
@@ -216,14 +218,20 @@ export class TransactionCoordinator implements LeadershipListener {
     const current = shard.find(transactionalId)
     if (current === undefined) throw new KafkaError('INVALID_PRODUCER_ID_MAPPING')
     const increasesEpoch = end.clientVersion >= TRANSACTION_V2
-    const isChanging = shard.isChanging(transactionalId)
-    if (decideEnd(current, producer, { isCommit: end.isCommit, increasesEpoch, isChanging }) === 'ended') {
+    const hasPendingChange = shard.hasPendingChange(transactionalId)
+    if (
+      decideEnd(current, producer, { isCommit: end.isCommit, increasesEpoch, hasPendingChange }) === 'ended'
+    ) {
       await shard.log.waitForCommit()
       return { producerId: current.producerId, producerEpoch: current.producerEpoch }
     }
     const nextProducerId =
       increasesEpoch && isEpochExhausted(current.producerEpoch) ? await this.#options.nextProducerId() : NONE
-    const preparedTransaction = await this.#end(shard, current, { ...end, mustFence: false, nextProducerId })
+    const preparedTransaction = await this.#prepareAndWriteMarkers(shard, current, {
+      ...end,
+      mustFence: false,
+      nextProducerId,
+    })
     return nextProducerId === NONE
       ? { producerId: preparedTransaction.producerId, producerEpoch: preparedTransaction.producerEpoch }
       : { producerId: nextProducerId, producerEpoch: 0 }
@@ -303,7 +311,7 @@ export class TransactionCoordinator implements LeadershipListener {
 
   /** Aborts an open transaction and fences the producer. */
   #fence(shard: TransactionShard, transaction: Transaction): void {
-    this.#end(shard, transaction, {
+    this.#prepareAndWriteMarkers(shard, transaction, {
       isCommit: false,
       clientVersion: this.#options.transactionVersion(),
       mustFence: true,
@@ -312,10 +320,10 @@ export class TransactionCoordinator implements LeadershipListener {
   }
 
   /**
-   * Stores the decision to commit or abort, and starts to write the markers. Resolves when the decision is committed;
-   * rejects with KafkaError.
+   * Stores the PrepareCommit or PrepareAbort state, and starts to write the markers. Resolves when that state is
+   * replicated; rejects with KafkaError.
    */
-  async #end(
+  async #prepareAndWriteMarkers(
     shard: TransactionShard,
     transaction: Transaction,
     end: Omit<TransactionEnd, 'nowMs'>,
@@ -335,7 +343,7 @@ export class TransactionCoordinator implements LeadershipListener {
   #writeMarkersAndComplete(shard: TransactionShard, preparedTransaction: Transaction): void {
     const { transactionalId } = preparedTransaction
     const complete = async () => {
-      // The client's request may time out before the decision is committed. Continue anyway.
+      // The client's request may time out before the prepared state is replicated. Continue anyway.
       await this.#retry(shard, () => shard.log.waitForCommit())
       await this.#options.markers.write({
         producerId: preparedTransaction.producerId,
@@ -383,7 +391,7 @@ export class TransactionCoordinator implements LeadershipListener {
   }
 
   /** Completes the transactions that a previous coordinator has prepared. */
-  #resume(shard: TransactionShard): void {
+  #completePreparedTransactions(shard: TransactionShard): void {
     for (const transaction of Array.from(shard.all())) {
       if (!isEnding(transaction)) continue
       this.#writeMarkersAndComplete(shard, transaction)
@@ -423,7 +431,8 @@ export class TransactionCoordinator implements LeadershipListener {
       .loadedShards()
       .flatMap((shard) => Array.from(shard.all(), (transaction) => ({ shard, transaction })))
       .filter(
-        ({ shard, transaction }) => !isEnding(transaction) && !shard.isChanging(transaction.transactionalId),
+        ({ shard, transaction }) =>
+          !isEnding(transaction) && !shard.hasPendingChange(transaction.transactionalId),
       )
   }
 }

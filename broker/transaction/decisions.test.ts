@@ -37,7 +37,7 @@ function outcome<Result>(action: () => Result): Result | string {
 }
 
 describe('EndTxn', () => {
-  const endedTransaction = (
+  const endTxnOutcome = (
     state: TransactionState,
     producerEpoch: number,
     isCommit: boolean,
@@ -47,11 +47,11 @@ describe('EndTxn', () => {
       decideEnd(
         transaction({ state }),
         { producerId: 10, producerEpoch },
-        { isCommit, increasesEpoch, isChanging: false },
+        { isCommit, increasesEpoch, hasPendingChange: false },
       ),
     )
 
-  // Abort and commit with the previous epoch, as in a repeated request, and then with the current epoch.
+  // Columns: state; abort and commit with the previous epoch (a retry); abort and commit with the current epoch.
   it.each([
     ['Ongoing', 'PRODUCER_FENCED', 'PRODUCER_FENCED', 'end', 'end'],
     ['Empty', 'PRODUCER_FENCED', 'PRODUCER_FENCED', 'end', 'INVALID_TXN_STATE'],
@@ -63,7 +63,7 @@ describe('EndTxn', () => {
     'returns the expected result in state %s if the transaction increases the epoch',
     (state, ...expected) => {
       const calls = [4, 5].flatMap((epoch) =>
-        [false, true].map((isCommit) => endedTransaction(state, epoch, isCommit, true)),
+        [false, true].map((isCommit) => endTxnOutcome(state, epoch, isCommit, true)),
       )
       expect(calls).toEqual(expected)
     },
@@ -79,18 +79,18 @@ describe('EndTxn', () => {
   ] as [TransactionState, ...string[]][])(
     'returns the expected result in state %s if the transaction keeps the epoch',
     (state, ...expected) => {
-      expect([false, true].map((isCommit) => endedTransaction(state, 5, isCommit, false))).toEqual(expected)
-      expect(endedTransaction(state, 4, true, false)).toBe('PRODUCER_FENCED')
+      expect([false, true].map((isCommit) => endTxnOutcome(state, 5, isCommit, false))).toEqual(expected)
+      expect(endTxnOutcome(state, 4, true, false)).toBe('PRODUCER_FENCED')
     },
   )
 
-  it('accepts a repeated request after the last epoch of a producer id', () => {
+  it('accepts a retry with the old producer id after an epoch overflow', () => {
     const current = transaction({ state: 'CompleteCommit', previousProducerId: 9, producerEpoch: 0 })
-    const end = { isCommit: true, increasesEpoch: true, isChanging: false }
-    const endedBy = (producerId: number, producerEpoch: number) =>
+    const end = { isCommit: true, increasesEpoch: true, hasPendingChange: false }
+    const endTxnOutcomeFor = (producerId: number, producerEpoch: number) =>
       outcome(() => decideEnd(current, { producerId, producerEpoch }, end))
-    expect(endedBy(9, MAX_EPOCH - 1)).toBe('ended')
-    expect(endedBy(9, MAX_EPOCH - 2)).toBe('INVALID_PRODUCER_ID_MAPPING')
+    expect(endTxnOutcomeFor(9, MAX_EPOCH - 1)).toBe('ended')
+    expect(endTxnOutcomeFor(9, MAX_EPOCH - 2)).toBe('INVALID_PRODUCER_ID_MAPPING')
   })
 })
 
@@ -105,7 +105,7 @@ describe('InitProducerId', () => {
     })
   })
 
-  it('returns the same epoch for a repeated request, and fences older producers', () => {
+  it('returns the same epoch for a retry, and fences older producers', () => {
     const currentResult = decideNextIdentity(transaction(), { producerId: 10, producerEpoch: 5 })
     expect(currentResult).toEqual({ producerId: 10, producerEpoch: 6, lastProducerEpoch: 5 })
     const nextTransaction = transaction({ producerEpoch: 6, lastProducerEpoch: 5 })
@@ -124,13 +124,13 @@ describe('InitProducerId', () => {
     expect(previousResult).toBe('PRODUCER_FENCED')
   })
 
-  it('rejects other producer ids, except the previous id if no epochs of that id are left', () => {
+  it('accepts the previous producer id only if its epochs are exhausted', () => {
     const current = transaction({ previousProducerId: 9, producerEpoch: 0, lastProducerEpoch: MAX_EPOCH - 1 })
-    const requestEpoch = (producerId: number, producerEpoch: number) =>
+    const checkProducerId = (producerId: number, producerEpoch: number) =>
       outcome(() => requireKnownId(current, { producerId, producerEpoch })) ?? 'accepted'
-    expect(requestEpoch(9, MAX_EPOCH - 1)).toBe('accepted')
-    expect(requestEpoch(9, 3)).toBe('PRODUCER_FENCED')
-    expect(requestEpoch(8, MAX_EPOCH - 1)).toBe('PRODUCER_FENCED')
+    expect(checkProducerId(9, MAX_EPOCH - 1)).toBe('accepted')
+    expect(checkProducerId(9, 3)).toBe('PRODUCER_FENCED')
+    expect(checkProducerId(8, MAX_EPOCH - 1)).toBe('PRODUCER_FENCED')
   })
 
   it('returns a new producer id when the epochs are exhausted', () => {
@@ -156,7 +156,7 @@ describe('a producer id with exhausted epochs', () => {
     const completedTransaction = completeTransaction(preparedTransaction, 2)
     expect(completedTransaction).toMatchObject({ producerId: 11, producerEpoch: 0, previousProducerId: 10 })
     const previousProducer = { producerId: 10, producerEpoch: MAX_EPOCH - 1 }
-    const repeatedRequest = { isCommit: true, increasesEpoch: true, isChanging: false }
+    const repeatedRequest = { isCommit: true, increasesEpoch: true, hasPendingChange: false }
     expect(decideEnd(completedTransaction, previousProducer, repeatedRequest)).toBe('ended')
     expect(decideNextIdentity(completedTransaction, previousProducer)).toMatchObject({
       producerId: 11,

@@ -1,6 +1,6 @@
 /**
- * Decides the responses to requests for a transaction from its stored state. The functions are pure. Source: Kafka's
- * TransactionCoordinator and TransactionMetadata.
+ * Computes the outcome of EndTxn and InitProducerId requests from the stored state of a transaction. The functions are
+ * pure. Source: Kafka's TransactionCoordinator and TransactionMetadata.
  */
 import { KafkaError } from '../wire/kafka-error.ts'
 import {
@@ -14,7 +14,7 @@ import {
 } from './transaction.ts'
 
 /**
- * The producer id and epoch in an InitProducerId response, or null if the producer needs a new producer id.
+ * The producer id and epoch for an InitProducerId response. `producerId` is null if a new one must be allocated.
  */
 export interface NextIdentity {
   readonly producerId: number | null
@@ -23,19 +23,20 @@ export interface NextIdentity {
 }
 
 /**
- * Decides how to handle an EndTxn request. Returns `ended` if the request repeats a completed request.
+ * Decides how to handle an EndTxn request. Returns `end` if the transaction must be ended now, and `ended` for a retry
+ * of a request that has already completed.
  * @throws KafkaError CONCURRENT_TRANSACTIONS while a change is in progress or markers are being written,
  * INVALID_PRODUCER_ID_MAPPING, PRODUCER_FENCED, INVALID_TXN_STATE.
  */
 export function decideEnd(
   transaction: Transaction,
   producer: ProducerIdentity,
-  end: { readonly isCommit: boolean; readonly increasesEpoch: boolean; readonly isChanging: boolean },
+  end: { readonly isCommit: boolean; readonly increasesEpoch: boolean; readonly hasPendingChange: boolean },
 ): 'end' | 'ended' {
-  const isPending = end.isChanging || isEnding(transaction)
+  const isPending = end.hasPendingChange || isEnding(transaction)
   if (end.increasesEpoch) {
-    // This check must be the first. The client may already use the next producer id, which becomes valid
-    // after the markers.
+    // Check this first: the client might already be using the next producer id, which is valid only after the markers
+    // are written.
     if (isPending) throw new KafkaError('CONCURRENT_TRANSACTIONS')
     return decideEndWithNewEpoch(transaction, producer, end.isCommit)
   }
@@ -46,23 +47,25 @@ export function decideEnd(
   throw invalidStateError(transaction)
 }
 
-/** Every transaction increases the epoch. So the epoch of a repeated request is lower by 1. */
+/**
+ * EndTxn for transaction version 2. Ending a transaction bumps the epoch, so a retry carries the current epoch minus 1.
+ */
 function decideEndWithNewEpoch(
   transaction: Transaction,
   producer: ProducerIdentity,
   isCommit: boolean,
 ): 'end' | 'ended' {
   const { state, producerId, previousProducerId, producerEpoch } = transaction
-  const isBeforeNewId =
+  const isRetryAfterOverflow =
     previousProducerId === producer.producerId &&
     producer.producerEpoch === MAX_EPOCH - 1 &&
     producerEpoch === 0
-  if (producerId !== producer.producerId && !isBeforeNewId) {
+  if (producerId !== producer.producerId && !isRetryAfterOverflow) {
     throw new KafkaError('INVALID_PRODUCER_ID_MAPPING')
   }
   const hasEnded = state === 'CompleteCommit' || state === 'CompleteAbort'
-  const isRepeated = isBeforeNewId || producerEpoch === producer.producerEpoch + 1
-  if (hasEnded && isRepeated) {
+  const isRetry = isRetryAfterOverflow || producerEpoch === producer.producerEpoch + 1
+  if (hasEnded && isRetry) {
     if (state === completeState(isCommit)) return 'ended'
     throw invalidStateError(transaction)
   }
@@ -94,8 +97,8 @@ export function decideNextIdentity(transaction: Transaction, clientIdentity: Pro
   const { producerId, producerEpoch, lastProducerEpoch } = transaction
   const isKnown = clientIdentity.producerId !== NONE
   if (isKnown && !hasProducer(transaction, clientIdentity)) {
-    const isRepeated = lastProducerEpoch !== NONE && clientIdentity.producerEpoch === lastProducerEpoch
-    if (!isRepeated) throw new KafkaError('PRODUCER_FENCED')
+    const isRetry = lastProducerEpoch !== NONE && clientIdentity.producerEpoch === lastProducerEpoch
+    if (!isRetry) throw new KafkaError('PRODUCER_FENCED')
     return { producerId, producerEpoch, lastProducerEpoch }
   }
   const next = { lastProducerEpoch: isKnown ? producerEpoch : NONE }

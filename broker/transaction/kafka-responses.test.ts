@@ -1,4 +1,4 @@
-/** Sends the requests in `testdata` again and compares the responses with the responses of Apache Kafka. */
+/** Replays the requests in `testdata` and compares the responses with those recorded from Apache Kafka. */
 
 import fs from 'node:fs'
 import path from 'node:path'

@@ -1,6 +1,6 @@
 /**
- * Writes transaction markers to all partitions of a transaction. Markers for the same broker are sent in one
- * request, and repeated until every partition has a marker. Deleted partitions are skipped.
+ * Writes transaction markers to all partitions of a transaction. Markers for the same broker are sent in one request,
+ * and are retried until every partition has a marker. Deleted partitions are skipped.
  */
 import { type Clock, delay } from '../base/clock.ts'
 import { describeError, type Logger } from '../base/logger.ts'
@@ -19,13 +19,13 @@ const RETRY_DELAY_MS = 100
 /** Timeout of a WriteTxnMarkers request, which includes replication. */
 const RESPONSE_TIMEOUT_MS = 30 * SECOND_MS
 
-/** First version with the transaction version (KIP-1228). */
+/** The first WriteTxnMarkers version that carries the transaction version (KIP-1228). */
 const MARKERS_VERSION = 2
 
 /** Maximum number of markers per request. */
 const MAX_MARKERS_PER_REQUEST = 500
 
-/** The end of one transaction. */
+/** A transaction whose markers must be written. */
 export interface EndedTransaction {
   readonly producerId: number
   readonly producerEpoch: number

@@ -1,6 +1,7 @@
 /**
  * Keeps the requests on a connection in order. If a request must wait before its append, later requests wait too.
- * Otherwise, requests run synchronously. `MAX_IN_FLIGHT_REQUESTS` limits the waiting requests of a connection.
+ * If no request is waiting, requests run synchronously. `MAX_IN_FLIGHT_REQUESTS` limits the waiting requests of a
+ * connection.
  */
 export class RequestOrder {
   readonly #last = new WeakMap<object, Promise<void>>()

@@ -51,7 +51,7 @@ export class TransactionShard implements CoordinatorShard {
   }
 
   /** True while a change of this transactional id is not committed yet. */
-  isChanging(transactionalId: string): boolean {
+  hasPendingChange(transactionalId: string): boolean {
     return this.#pendingChanges.has(transactionalId)
   }
 

@@ -8,7 +8,7 @@ export type TransactionState =
   | 'CompleteAbort'
   | 'Dead'
 
-/** States by their stored number. */
+/** The states, indexed by the id that is stored in the log. */
 export const TRANSACTION_STATES: readonly TransactionState[] = [
   'Empty',
   'Ongoing',
@@ -32,13 +32,13 @@ export type TransactionPartitions = ReadonlyMap<string, ReadonlySet<number>>
 export interface Transaction {
   readonly transactionalId: string
   readonly producerId: number
-  /** The previous producer id, as long as a client may use it; otherwise -1. */
+  /** The producer id before the last epoch overflow, kept so that retries are recognized; otherwise -1. */
   readonly previousProducerId: number
   /** The producer id after this transaction if the epochs of the current producer id are exhausted; otherwise -1. */
   readonly nextProducerId: number
   readonly producerEpoch: number
   /**
-   * The previous epoch, as long as a client may repeat the request that increased the epoch; otherwise -1. Not
+   * The epoch before the last bump, kept so that a retry of the bumping request is recognized; otherwise -1. Not
    * stored, as in Kafka.
    */
   readonly lastProducerEpoch: number
@@ -48,7 +48,7 @@ export interface Transaction {
   /** Start time of the current or last transaction; -1 before the first transaction of the producer. */
   readonly startedMs: number
   readonly changedMs: number
-  /** 2 if every transaction increases the epoch (KIP-890). */
+  /** The transaction version that the client uses. With version 2, every transaction increases the epoch (KIP-890). */
   readonly clientVersion: number
 }
 
@@ -58,10 +58,10 @@ export const NO_PARTITIONS: TransactionPartitions = new Map()
 /** The value for a missing producer id, epoch or time. */
 export const NONE = -1
 
-/** The last epoch of a producer id. Only markers use it, to fence the producer. */
+/** The highest possible producer epoch. Only markers use it, to fence the producer. */
 export const MAX_EPOCH = 0x7fff
 
-/** True when the producer id has no epoch left for another producer. The last epoch is reserved for fencing. */
+/** True when the epoch cannot be bumped again for a client. `MAX_EPOCH` itself is reserved for fencing. */
 export function isEpochExhausted(producerEpoch: number): boolean {
   return producerEpoch >= MAX_EPOCH - 1
 }

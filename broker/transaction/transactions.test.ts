@@ -48,7 +48,7 @@ async function coordinatorOf(fixture: ClusterFixture): Promise<number> {
   return coordinators[0]?.nodeId ?? -1
 }
 
-/** Sends EndTxn of a version 2 client to one broker, even if it is not the coordinator. */
+/** Sends EndTxn with transaction version 2 to the given broker, even if it is not the coordinator. */
 async function sendEndTxn(fixture: ClusterFixture, broker: number, producer: Producer, isCommit: boolean) {
   const { producerId, producerEpoch } = producer
   const body = { transactionalId: TRANSACTIONAL_ID, producerId, producerEpoch, committed: isCommit }
@@ -95,7 +95,7 @@ describe('a transaction', () => {
     expect(await readCommittedValues(fixture)).toEqual([])
   })
 
-  it('adds partitions and increases the epoch for clients with transaction version 2', async () => {
+  it('adds partitions implicitly and increases the epoch for clients with transaction version 2', async () => {
     const fixture = await start()
     await fixture.topic('orders')
     let producer: Producer = await init(fixture)

@@ -105,7 +105,7 @@ describe('a partition that is added to a transaction', () => {
     expect([...addedPartitions].sort((a, b) => a - b)).toEqual(partitions)
   })
 
-  it('starts with the first sequence number of the epoch', async () => {
+  it('requires sequence number 0 for the first batch', async () => {
     const fixture = await start()
     await fixture.topic('orders')
     const producer = await init(fixture)
@@ -117,7 +117,7 @@ describe('a partition that is added to a transaction', () => {
     expect(await sendOne(1)).toBe('NONE')
   })
 
-  it('rejects later batches after a failed verification', async () => {
+  it('rejects later batches until a batch that failed verification is retried', async () => {
     const fixture = await start()
     await fixture.topic('orders')
     const producer = await init(fixture)
@@ -128,7 +128,7 @@ describe('a partition that is added to a transaction', () => {
     expect(await send(fixture, producer, { value: 'b', sequence: 1 })).toBe('NONE')
   })
 
-  it('rejects a batch of a fenced producer with an abortable error', async () => {
+  it('rejects a batch of a fenced producer with INVALID_PRODUCER_EPOCH', async () => {
     const fixture = await start()
     await fixture.topic('orders')
     const producer = await init(fixture)
@@ -151,7 +151,7 @@ describe('a partition that is added to a transaction', () => {
   })
 })
 
-describe('the log of the broker', () => {
+describe('the application log of the broker', () => {
   it('contains the producer and the reason for each rejected batch', async () => {
     const fixture = await start()
     await fixture.topic('orders')

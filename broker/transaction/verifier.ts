@@ -56,7 +56,7 @@ export interface PartitionToVerify {
 export interface VerificationRequest {
   readonly transactionalId: string
   readonly producer: ProducerIdentity
-  /** True when the client has added the partitions. The coordinator then only checks them. */
+  /** True if the client adds partitions itself with AddPartitionsToTxn. The coordinator then only checks them. */
   readonly isVerifyOnly: boolean
   readonly candidates: readonly PartitionToVerify[]
 }
@@ -108,29 +108,30 @@ export class TransactionVerifier {
   }
 
   /**
-   * Returns one result per candidate. The results are returned without a promise if no verification is
-   * needed.
+   * Returns one result per candidate, synchronously if none of them needs verification.
    */
   verify(
     request: VerificationRequest,
   ): readonly VerificationResult[] | Promise<readonly VerificationResult[]> {
     const results = request.candidates.map(begin)
-    return results.every((verdict) => verdict === null) ? results : this.#finish(request, results)
+    return results.every((verification) => verification === null)
+      ? results
+      : this.#verifyWithRetries(request, results)
   }
 
-  async #finish(
+  async #verifyWithRetries(
     request: VerificationRequest,
     first: readonly VerificationResult[],
   ): Promise<readonly VerificationResult[]> {
     const { retryBackoffMs, retryBackoffMaxMs } = this.#options.settings()
     const stopTimer = this.timer.start()
-    let results = await this.#verifyGuarded(request, first)
+    let results = await this.#askCoordinator(request, first)
     let retryMs = Math.min(FIRST_RETRY_MS, retryBackoffMs)
     for (let waitedMs = 0; waitedMs < retryBackoffMaxMs && results.some(mustRetry); ) {
       await delay(this.#options.clock, retryMs)
       waitedMs += retryMs
       retryMs = Math.min(2 * retryMs, retryBackoffMs)
-      results = await this.#verifyGuarded(request, request.candidates.map(begin))
+      results = await this.#askCoordinator(request, request.candidates.map(begin))
     }
     stopTimer()
     this.failures.mark(results.filter((result) => result instanceof KafkaError).length)
@@ -138,7 +139,7 @@ export class TransactionVerifier {
   }
 
   /** Sends the partitions that need verification to the coordinator. */
-  async #verifyGuarded(
+  async #askCoordinator(
     request: VerificationRequest,
     results: readonly VerificationResult[],
   ): Promise<readonly VerificationResult[]> {
@@ -146,10 +147,12 @@ export class TransactionVerifier {
     if (candidates.length === 0) return results
     const outcomes = await this.#enqueue({ ...request, candidates })
     let next = 0
-    return results.map((verdict) => {
-      if (!isGuard(verdict)) return verdict
+    return results.map((verification) => {
+      if (!isGuard(verification)) return verification
       const outcome = outcomes[next++] ?? 'UNKNOWN_SERVER_ERROR'
-      return outcome === 'NONE' ? verdict : new KafkaError(outcome, `The coordinator returned ${outcome}`)
+      return outcome === 'NONE'
+        ? verification
+        : new KafkaError(outcome, `The coordinator returned ${outcome}`)
     })
   }
 
@@ -216,12 +219,12 @@ function begin(candidate: PartitionToVerify): VerificationResult {
   }
 }
 
-function isGuard(verdict: VerificationResult | undefined): verdict is VerificationGuard {
-  return verdict !== undefined && verdict !== null && !(verdict instanceof KafkaError)
+function isGuard(verification: VerificationResult | undefined): verification is VerificationGuard {
+  return verification !== undefined && verification !== null && !(verification instanceof KafkaError)
 }
 
-function mustRetry(verdict: VerificationResult): boolean {
-  return verdict instanceof KafkaError && RETRIED_ERRORS.has(verdict.errorName)
+function mustRetry(verification: VerificationResult): boolean {
+  return verification instanceof KafkaError && RETRIED_ERRORS.has(verification.errorName)
 }
 
 function transactionOf({ transactionalId, producer, isVerifyOnly, candidates }: VerificationRequest) {
