@@ -538,9 +538,10 @@ export class PartitionLog {
       this.#transactions.add(this.#store.activeBaseOffset, { ...endedTransaction, lastStableOffset })
     } catch (error) {
       if (!(error instanceof DiskError)) throw error
-      // The marker is in the log, so recovery adds the missing entry. Until then, `read_committed` consumers might
-      // receive aborted records.
-      this.#logger.error('failed to index an aborted transaction', { log: this.#name, reason: error.message })
+      // Without the entry, `read_committed` consumers would receive the aborted records. Removing the marker keeps the
+      // transaction open until the coordinator or the follower retries.
+      this.truncateTo(header.baseOffset)
+      throw toStorageError(`Indexing an aborted transaction of ${this.#name}`, error)
     }
   }
 

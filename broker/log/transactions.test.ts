@@ -70,6 +70,24 @@ function codeOf(action: () => unknown): string {
 }
 
 describe('PartitionLog.lastStableOffset', () => {
+  it('does not pass an aborted transaction whose index entry cannot be written', () => {
+    const disk = new MemoryDisk()
+    const { log } = openTestLog({ disk })
+    write(log, { producerId: 1, sequence: 0 })
+    const abort = () => writeMarker(log, { producerId: 1, isCommit: false })
+
+    disk.failWriteOf = (path) => path.endsWith('.txnindex')
+    expect(codeOf(abort)).toBe('KAFKA_STORAGE_ERROR')
+    replicateAll(log)
+    expect([log.lastStableOffset, log.logEndOffset]).toEqual([0, 1])
+
+    disk.failWriteOf = () => false
+    abort()
+    replicateAll(log)
+    expect(log.lastStableOffset).toBe(2)
+    expect(log.abortedTransactions(0, 2)).toMatchObject([{ producerId: 1, firstOffset: 0, lastOffset: 1 }])
+  })
+
   it('is the start of the first open transaction until the marker is replicated', () => {
     const { log } = openTestLog()
     appendWithoutTransaction(log)
