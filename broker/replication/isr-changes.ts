@@ -60,7 +60,6 @@ export class IsrChanges {
     Promise.resolve()
       .then(() => this.#sendAll())
       .catch(this.#options.onFatal)
-      .finally(() => (this.#isSending = false))
   }
 
   stop(): void {
@@ -71,7 +70,7 @@ export class IsrChanges {
   async #sendAll(): Promise<void> {
     while (!this.#stopped.signal.aborted) {
       const batch = this.#takeBatch()
-      if (batch.length === 0) return
+      if (batch.length === 0) break
       try {
         this.#applyResults(batch, await this.#options.send(this.#requestOf(batch)))
       } catch (error) {
@@ -83,6 +82,8 @@ export class IsrChanges {
         await delay(this.#options.clock, RETRY_DELAY_MS, this.#stopped.signal).catch(() => {}) // `stop` has ended the delay
       }
     }
+    // A proposal in a later microtask must start another request.
+    this.#isSending = false
   }
 
   #takeBatch(): PendingProposal[] {

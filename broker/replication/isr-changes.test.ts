@@ -1,0 +1,38 @@
+import { setImmediate as nextTurn } from 'node:timers/promises'
+import { describe, expect, it } from 'vitest'
+import { ManualClock } from '../base/clock.ts'
+import { silentLogger } from '../base/logger.ts'
+import { IsrChanges } from './isr-changes.ts'
+import type { Partition } from './partition.ts'
+
+const PROPOSAL = { leaderEpoch: 0, partitionEpoch: 0, inSyncReplicas: [] }
+
+/** The cast is safe: IsrChanges uses only these members. */
+const partitionOf = (partition: number) =>
+  ({ topicId: 'id', partition, isPendingProposal: () => true, rejectIsr: () => {} }) as unknown as Partition
+
+describe('IsrChanges', () => {
+  it.each([0, 1, 2, 3, 4, 5, 6, 7, 8])(
+    'sends a proposal that follows another one after %i microtasks',
+    async (count) => {
+      const sentPartitions: number[] = []
+      const changes = new IsrChanges({
+        brokerId: 1,
+        brokerEpoch: () => 1,
+        clock: new ManualClock(),
+        logger: silentLogger,
+        onFatal: () => expect.unreachable(),
+        send: async ({ topics }) => {
+          for (const { partitions } of topics)
+            sentPartitions.push(...partitions.map((one) => one.partitionIndex))
+          return { throttleTimeMs: 0, errorCode: 0, topics: [] }
+        },
+      })
+      changes.propose(partitionOf(0), PROPOSAL)
+      for (let index = 0; index < count; index += 1) await Promise.resolve()
+      changes.propose(partitionOf(1), PROPOSAL)
+      await nextTurn()
+      expect(sentPartitions).toEqual([0, 1])
+    },
+  )
+})
