@@ -5,11 +5,11 @@ import { KafkaError } from '../wire/kafka-error.ts'
 export const DEFAULT_CALL_TIMEOUT_MS = 30_000
 
 /**
- * The limits of one call: a deadline and a signal that cancels the call. All operations of the call end with the
- * scope.
+ * The limits of one call: a deadline and a signal that cancels the call. All requests and retries of the call share
+ * them.
  */
 export class CallScope {
-  /** Aborts with the reason of the caller's signal, or with the reason of the client when it closes. */
+  /** Aborts when the caller cancels the call or the client is closed. */
   readonly signal: AbortSignal
   readonly #clock: Clock
   readonly #deadlineMs: number
@@ -33,7 +33,10 @@ export class CallScope {
     if (this.remainingMs <= 0) throw this.#timedOut(operation)
   }
 
-  /** Returns the result of `promise`, or rejects when the scope ends. Does not cancel the work of `promise`. */
+  /**
+   * Returns the result of `promise`, or rejects when the call times out or is aborted. Does not cancel the work of
+   * `promise`.
+   */
   race<T>(promise: Promise<T>, operation: string): Promise<T> {
     return new Promise<T>((resolve, reject) => {
       const settle = () => {

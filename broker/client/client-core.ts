@@ -1,5 +1,5 @@
 /**
- * The parts of a client that its producers, consumers and admin methods share: connections, metadata,
+ * State that the producers, consumers and admin methods of a client share: connections, metadata,
  * coordinators, and the method that sends requests. Callers must retry failed requests themselves; only
  * metadata requests are retried here.
  */
@@ -35,9 +35,9 @@ export interface RequestOptions {
   readonly scope: CallScope
   /** Name of the connection to this broker. Default: the shared connection. Long polls use separate connections. */
   readonly connectionName?: string
-  /** Highest version that supports the request. */
+  /** Upper limit for the negotiated API version. */
   readonly maxVersion?: number
-  /** Time that the broker may delay the response, in addition to the request timeout. */
+  /** Duration of a long poll. It is added to the request timeout. */
   readonly waitMs?: number
 }
 
@@ -67,14 +67,17 @@ export class ClientCore {
       connectTimeoutMs: options.connectTimeoutMs ?? DEFAULT_CONNECT_TIMEOUT_MS,
       requestTimeoutMs: this.requestTimeoutMs,
     })
-    const link = {
+    const coordinatorOptions = {
       runtime: this.runtime,
       send: (createRequest: (version: number) => FindCoordinatorRequestInput, scope: CallScope) =>
         this.request(findCoordinator, createRequest, { broker: 'any', scope }),
       addBroker: (broker: BrokerAddress) => this.#metadata.addBroker(broker),
     }
-    this.coordinators = new Coordinators({ ...link, keyType: COORDINATOR_KEY.GROUP })
-    this.transactionCoordinators = new Coordinators({ ...link, keyType: COORDINATOR_KEY.TRANSACTION })
+    this.coordinators = new Coordinators({ ...coordinatorOptions, keyType: COORDINATOR_KEY.GROUP })
+    this.transactionCoordinators = new Coordinators({
+      ...coordinatorOptions,
+      keyType: COORDINATOR_KEY.TRANSACTION,
+    })
     this.#metadata = new MetadataCache(options.runtime.clock, (query) => this.#requestMetadata(query))
   }
 
@@ -142,7 +145,8 @@ export class ClientCore {
       })
     } catch (error) {
       scope.signal.throwIfAborted()
-      // After a full timeout, close the connection, because a request without a response blocks all later requests.
+      // If the whole request timeout has passed, close the connection: an unanswered request blocks all later requests
+      // on it.
       const isUnresponsive = error instanceof KafkaError && error.errorName === 'REQUEST_TIMED_OUT'
       if (isUnresponsive && scope.remainingMs > 0) openConnection.connection.close()
       throw error
@@ -244,7 +248,7 @@ export class ClientCore {
   }
 }
 
-/** The errors of a broker that fails or does not respond. */
+/** Errors that mean that a broker is down or does not respond. */
 const NO_RESPONSE_ERRORS: ReadonlySet<ErrorName> = new Set<ErrorName>([
   'NETWORK_EXCEPTION',
   'REQUEST_TIMED_OUT',

@@ -1,4 +1,4 @@
-/** Types of the client that several files use. */
+/** Shared types of the client. */
 import type { Int64 } from '../base/int64.ts'
 import type { Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'
@@ -30,7 +30,7 @@ export interface CallOptions {
  */
 export type Isolation = 'readCommitted' | 'readUncommitted'
 
-/** The address of a broker for clients. */
+/** The advertised address of a broker. */
 export interface BrokerAddress {
   readonly brokerId: number
   readonly host: string

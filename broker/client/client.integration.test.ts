@@ -193,7 +193,7 @@ describe('a consumer group', () => {
 })
 
 describe('a broker that is killed', () => {
-  it('causes no loss of acknowledged records, and producers and groups continue', async () => {
+  it('loses no acknowledged records, and producers and groups keep working', async () => {
     await createTopic('robust', 3)
     const producer = client.producer({ lingerMs: 1 })
     const consumer = client.consumer({

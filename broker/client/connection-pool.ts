@@ -1,6 +1,6 @@
 /**
  * The connections of one client. A broker responds to the requests on a connection in order, so long polls (fetches,
- * group membership) use separate connections. Each connection has a name that is unique for its broker. The pool opens
+ * group membership) use separate connections. A connection is identified by its broker and a name. The pool opens
  * connections on demand and removes closed connections.
  */
 import { describeError } from '../base/logger.ts'
@@ -55,8 +55,8 @@ export class ConnectionPool {
   }
 
   /**
-   * Returns the connection with this name, and opens it if necessary. Rejects with UnreachableError if it
-   * cannot be opened or the scope ends.
+   * Returns the connection with this name, and opens it if necessary. Rejects with UnreachableError if it cannot be
+   * opened before the call times out.
    */
   async acquire(endpoint: Endpoint, connectionName: string, scope: CallScope): Promise<OpenConnection> {
     this.#closeController.signal.throwIfAborted()

@@ -18,15 +18,15 @@ import { withRetries } from './retry.ts'
 const MAX_CACHED_COORDINATORS = 10_000
 /** Maximum number of groups in one request. */
 const MAX_KEYS_PER_REQUEST = 500
-/** First version for several groups (KIP-699). */
+/** First FindCoordinator version that accepts several keys (KIP-699). */
 const FIRST_VERSION_FOR_SEVERAL_GROUPS = 4
-/** First version for transactional ids. */
+/** First FindCoordinator version that supports transactional ids. */
 const FIRST_VERSION_WITH_KEY_TYPE = 1
 /** Key types of FindCoordinator. */
 export const COORDINATOR_KEY = { GROUP: 0, TRANSACTION: 1 } as const
 
-/** The functions of the client that the lookup needs. */
-export interface CoordinatorLink {
+/** The client functions that coordinator lookups use. */
+export interface CoordinatorsOptions {
   readonly runtime: { readonly clock: Clock; readonly random: Random }
   readonly keyType: (typeof COORDINATOR_KEY)[keyof typeof COORDINATOR_KEY]
   /** Sends one FindCoordinator request to any broker. */
@@ -39,11 +39,11 @@ export interface CoordinatorLink {
 
 /** The coordinators of one key type. */
 export class Coordinators {
-  readonly #link: CoordinatorLink
+  readonly #options: CoordinatorsOptions
   readonly #brokerByGroup = new Map<string, number>()
 
-  constructor(link: CoordinatorLink) {
-    this.#link = link
+  constructor(link: CoordinatorsOptions) {
+    this.#options = link
   }
 
   /** Returns the coordinator of each group, or the error for the group. Rejects if no broker responds. */
@@ -67,11 +67,10 @@ export class Coordinators {
   }
 
   /**
-   * Runs `attempt` with the coordinator of a group. If the coordinator moves, runs it again within the time limit of
-   * the scope.
+   * Runs `attempt` with the coordinator of a group. If the coordinator moves, retries until the call times out.
    */
   run<T>(groupId: string, scope: CallScope, attempt: (brokerId: number) => Promise<T>): Promise<T> {
-    return withRetries(this.#link.runtime, scope, {
+    return withRetries(this.#options.runtime, scope, {
       attempt: async () => {
         const brokerId = (await this.find([groupId], scope)).get(groupId)
         if (typeof brokerId === 'number') return attempt(brokerId)
@@ -88,7 +87,7 @@ export class Coordinators {
     outcomeById: Map<string, number | KafkaError>,
     scope: CallScope,
   ): Promise<void> {
-    // Older brokers need one request per group. The version is only known after the response.
+    // Older brokers need one request per group. The negotiated version is not known before the first request.
     let isBatched = true
     const first = await this.#send((version) => {
       isBatched = version >= FIRST_VERSION_FOR_SEVERAL_GROUPS
@@ -105,8 +104,8 @@ export class Coordinators {
     groupsFor: (version: number) => readonly string[],
     scope: CallScope,
   ): Promise<FindCoordinatorResponse> {
-    const { keyType } = this.#link
-    return this.#link.send((version) => {
+    const { keyType } = this.#options
+    return this.#options.send((version) => {
       const groups = groupsFor(version)
       return version >= FIRST_VERSION_FOR_SEVERAL_GROUPS
         ? { keyType, coordinatorKeys: groups }
@@ -126,7 +125,7 @@ export class Coordinators {
         outcomeById.set(row.key, error)
         continue
       }
-      this.#link.addBroker({ brokerId: row.nodeId, host: row.host, port: row.port, rack: null })
+      this.#options.addBroker({ brokerId: row.nodeId, host: row.host, port: row.port, rack: null })
       this.#brokerByGroup.delete(row.key)
       this.#brokerByGroup.set(row.key, row.nodeId)
       outcomeById.set(row.key, row.nodeId)

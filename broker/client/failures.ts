@@ -9,7 +9,7 @@ export class UnreachableError extends KafkaError {
   }
 }
 
-/** An operation of an ACL, as Kafka's tools write it. */
+/** An ACL operation, spelled as in kafka-acls.sh. */
 type NeededOperation =
   | 'Read'
   | 'Write'
@@ -39,7 +39,7 @@ export function errorOf(code: number, message?: string | null, needs?: NeededOpe
   return new KafkaError(name, `The user of this connection needs the operation ${needs} on the ${resource}.`)
 }
 
-/** Throws the error for an error code, if it is not success. */
+/** Throws a KafkaError unless the error code is NONE. */
 export function throwIfError(code: number, message?: string | null, needs?: NeededOperation): void {
   const error = errorOf(code, message, needs)
   if (error !== null) throw error

@@ -30,7 +30,7 @@ export interface FetchQuery {
     readonly fetchOffset: number
     readonly maxBytes: number
     readonly leaderEpoch?: number
-    /** The topic id that the partition must have. Default: the id in the metadata. */
+    /** The expected topic id. Default: the id in the cached metadata. */
     readonly topicId?: string | null
   })[]
   /** Maximum time that the broker waits for `minBytes`. */
@@ -64,7 +64,7 @@ export class FetchConnections {
     try {
       return await sendFetch(this.#core, query, { scope, connectionName })
     } catch (error) {
-      // The broker still waits for records. This would delay the next fetch on the connection.
+      // The broker is still in the long poll, which would delay the next fetch. So close the connection.
       if (scope.signal.aborted || scope.remainingMs <= 0) this.#core.pool.closeNamed(connectionName)
       throw error
     } finally {

@@ -17,7 +17,7 @@ export type {
 export type { CommittingMember } from './consumer/commit-offsets.ts'
 export type { Consumer, ConsumerOptions, ConsumerRecord } from './consumer/consumer-types.ts'
 export type { FetchQuery } from './fetch-batches.ts'
-export { KafkaClient, type RequestShape } from './kafka-client.ts'
+export { KafkaClient, type RequestOrFactory } from './kafka-client.ts'
 export { murmur2, partitionOfKey } from './partitioner.ts'
 export type {
   Producer,

@@ -79,7 +79,7 @@ describe('a client', () => {
     await client.close()
   })
 
-  it('shares identical metadata requests, and caches the response', async () => {
+  it('sends identical concurrent metadata requests once, and caches the response', async () => {
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], { t: [1] })
     const { client, clock, runWithClock } = clientOn([broker])
@@ -178,7 +178,7 @@ describe('a client', () => {
     await client.close()
   })
 
-  it('returns the error of one partition with the results of the other partitions', async () => {
+  it('returns the error of one partition together with the results of the other partitions', async () => {
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], { t: [1, -1] })
     broker.on(listOffsets, () => ({

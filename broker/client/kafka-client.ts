@@ -1,9 +1,9 @@
 /**
  * The Kafka client of Loupe, for local and remote clusters. It supports Kafka 2.1 and later.
  *
- * `close` closes all connections, producers and consumers of the client. Clock, random numbers and network
- * are arguments. Items that fail have an error in the result. Temporary errors are retried within the time
- * limit of the call. The caller's signal cancels every call.
+ * `close` closes all connections, producers and consumers of the client. The caller supplies the clock, the random
+ * numbers and the network. If a call covers several topics or partitions, its result has an error for each one that
+ * failed. Temporary errors are retried within the time limit of the call. The caller's signal cancels every call.
  */
 import type { ApiCodec } from '../wire/codec.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
@@ -25,7 +25,7 @@ import type {
 import { KafkaTransactionalProducer } from './producer/transactional-producer.ts'
 
 /** A request, or a function that creates it for the negotiated version. */
-export type RequestShape<ReqInput> = ReqInput | ((version: number) => ReqInput)
+export type RequestOrFactory<ReqInput> = ReqInput | ((version: number) => ReqInput)
 
 /** A connection to one cluster. */
 export class KafkaClient {
@@ -64,7 +64,7 @@ export class KafkaClient {
    */
   async send<Req, ReqInput, Res, ResInput>(
     api: ApiCodec<Req, ReqInput, Res, ResInput>,
-    request: RequestShape<ReqInput>,
+    request: RequestOrFactory<ReqInput>,
     options: CallOptions & { readonly broker: number | 'any' },
   ): Promise<Res> {
     // Requests are plain objects; only the second form of the union is a function.

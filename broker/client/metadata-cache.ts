@@ -47,7 +47,10 @@ export class MetadataCache {
   /** Increases with every `invalidate`. Responses to earlier requests do not count as fresh. */
   #generation = 0
 
-  /** `send` sends one metadata request with a separate time limit. The request continues if the caller cancels. */
+  /**
+   * `send` sends one metadata request. It has its own timeout and cannot be cancelled, because several callers can
+   * share it.
+   */
   constructor(clock: Clock, send: (query: MetadataQuery) => Promise<MetadataResponse>) {
     this.#clock = clock
     this.#send = send
@@ -82,7 +85,7 @@ export class MetadataCache {
   }
 
   /**
-   * Marks the cache as outdated, so that the next `get` sends a request. Removes the controller. Keeps the brokers,
+   * Marks the cache as outdated, so that the next `get` sends a request. Forgets the controller id. Keeps the brokers,
    * because the client needs their addresses.
    */
   invalidate(): void {

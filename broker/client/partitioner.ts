@@ -12,8 +12,8 @@ export function murmur2(bytes: Uint8Array): number {
   const { length } = bytes
   const byteAt = (index: number) => bytes[index] ?? 0
   let hash = SEED ^ length
-  const wholeEnd = length - (length % 4)
-  for (let index = 0; index < wholeEnd; index += 4) {
+  const alignedLength = length - (length % 4)
+  for (let index = 0; index < alignedLength; index += 4) {
     let word =
       byteAt(index) | (byteAt(index + 1) << 8) | (byteAt(index + 2) << 16) | (byteAt(index + 3) << 24)
     word = Math.imul(word, MULTIPLIER)
@@ -21,16 +21,16 @@ export function murmur2(bytes: Uint8Array): number {
     word = Math.imul(word, MULTIPLIER)
     hash = Math.imul(hash, MULTIPLIER) ^ word
   }
-  const rest = length - wholeEnd
-  if (rest === 3) hash ^= byteAt(wholeEnd + 2) << 16
-  if (rest >= 2) hash ^= byteAt(wholeEnd + 1) << 8
-  if (rest >= 1) hash = Math.imul(hash ^ byteAt(wholeEnd), MULTIPLIER)
+  const rest = length - alignedLength
+  if (rest === 3) hash ^= byteAt(alignedLength + 2) << 16
+  if (rest >= 2) hash ^= byteAt(alignedLength + 1) << 8
+  if (rest >= 1) hash = Math.imul(hash ^ byteAt(alignedLength), MULTIPLIER)
   hash ^= hash >>> 13
   hash = Math.imul(hash, MULTIPLIER)
   return hash ^ (hash >>> 15)
 }
 
-/** The partition of a key: the hash without the sign, modulo the number of partitions. */
+/** The partition of a key: the hash with its sign bit cleared, modulo the number of partitions. */
 export function partitionOfKey(key: Uint8Array, partitionCount: number): number {
   return (murmur2(key) & 0x7fff_ffff) % partitionCount
 }

@@ -45,8 +45,8 @@ export async function pauseBeforeRetry(
 }
 
 /**
- * Runs `attempt` until it succeeds, fails permanently, or the scope ends. Rejects with the last error, or
- * with the signal's reason. `onFailure` receives every temporary error.
+ * Runs `attempt` until it succeeds, fails permanently, or the call times out or is aborted. Rejects with the last
+ * error, or with the signal's reason. `onFailure` receives every temporary error.
  */
 export async function withRetries<T>(
   runtime: { readonly clock: Clock; readonly random: Random },

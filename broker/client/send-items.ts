@@ -4,25 +4,25 @@ import type { ClientCore } from './client-core.ts'
 import { COORDINATOR_ERRORS, isKafkaError, LEADERSHIP_ERRORS } from './failures.ts'
 import { attemptLimitOf, pauseBeforeRetry } from './retry.ts'
 
-/** The functions that send a list of items. */
-export interface ItemWork<Item, Value> {
+/** How to route and send a list of items, such as partitions or group ids. */
+export interface ItemHandlers<Item, Value> {
   /** Returns the broker of each item, or its error. A rejection fails the whole call. */
   readonly route: (items: readonly Item[]) => Promise<ReadonlyMap<Item, number | KafkaError>>
-  /** Sends one request. An item without a result has failed. */
+  /** Sends one request. Items that are missing from the result count as failed. */
   readonly call: (brokerId: number, items: readonly Item[]) => Promise<ReadonlyMap<Item, Value | KafkaError>>
   /** Receives temporary errors, to invalidate cached metadata. */
   readonly onFailure: (item: Item, error: KafkaError) => void
 }
 
 /**
- * Sends each item to its broker, with one concurrent request per broker. Retries temporary errors within the time
- * limit of the scope. The result contains a value or an error for each item, in the order of `items`. The whole call
- * rejects only if `route` rejects or the scope's signal aborts.
+ * Sends each item to its broker, with one request per broker, all in parallel. Retries temporary errors until the call
+ * times out. The result contains a value or an error for each item, in the order of `items`. The whole call rejects
+ * only if `route` rejects or the scope's signal aborts.
  */
 export async function sendItems<Item, Value>(
   core: ClientCore,
   scope: CallScope,
-  batch: { readonly items: readonly Item[]; readonly work: ItemWork<Item, Value> },
+  batch: { readonly items: readonly Item[]; readonly work: ItemHandlers<Item, Value> },
 ): Promise<Map<Item, Value | KafkaError>> {
   const { items, work } = batch
   const outcomeByItem = new Map<Item, Value | KafkaError>()
@@ -48,7 +48,7 @@ export async function sendItems<Item, Value>(
 async function attemptAll<Item, Value>(
   scope: CallScope,
   items: readonly Item[],
-  work: ItemWork<Item, Value>,
+  work: ItemHandlers<Item, Value>,
 ): Promise<Map<Item, Value | KafkaError>> {
   const missingResult = new KafkaError(
     'UNKNOWN_SERVER_ERROR',
@@ -79,8 +79,8 @@ async function attemptAll<Item, Value>(
 export function sendToLeaders<Item extends { readonly topic: string; readonly partition: number }, Value>(
   core: ClientCore,
   scope: CallScope,
-  call: ItemWork<Item, Value>['call'],
-): ItemWork<Item, Value> {
+  call: ItemHandlers<Item, Value>['call'],
+): ItemHandlers<Item, Value> {
   return {
     async route(items) {
       const names = [...new Set(items.map(({ topic }) => topic))]
@@ -107,8 +107,8 @@ export function sendToLeaders<Item extends { readonly topic: string; readonly pa
 export function sendToCoordinators<Value>(
   core: ClientCore,
   scope: CallScope,
-  call: ItemWork<string, Value>['call'],
-): ItemWork<string, Value> {
+  call: ItemHandlers<string, Value>['call'],
+): ItemHandlers<string, Value> {
   return {
     route: (groupIds) => core.coordinators.find(groupIds, scope),
     call,

@@ -93,8 +93,8 @@ async function requestVersions(
     )
     return response.errorCode === errorCode('UNSUPPORTED_VERSION') ? null : response
   } catch (error) {
-    // A version 0 response cannot be decoded as version 3. A broker that closes the connection does not know
-    // the version.
+    // A version 0 response cannot be decoded as version 3. Old brokers close the connection instead. Both mean that
+    // version 3 is not supported.
     if (version === 0 || !(error instanceof KafkaError)) throw error
     if (error.errorName === 'REQUEST_TIMED_OUT') throw error
     return null

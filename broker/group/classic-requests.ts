@@ -46,7 +46,7 @@ export async function join(
   return answer
 }
 
-/** Handles a SyncGroup request. Throws a KafkaError or rejects with a KafkaError. */
+/** Handles a SyncGroup request. Fails with a KafkaError, synchronously or asynchronously. */
 export function sync(
   shard: GroupShard,
   request: SyncGroupRequest,
@@ -54,14 +54,14 @@ export function sync(
 ): SyncResponse | Promise<SyncResponse> {
   const consumerGroup = shard.consumer.find(request.groupId)
   if (consumerGroup !== undefined) return shard.classicMembers.sync(consumerGroup, request)
-  return shard.classic.membership.sync(memberGroup(shard, request.groupId), request, closed)
+  return shard.classic.membership.sync(requireGroupOfMember(shard, request.groupId), request, closed)
 }
 
 /** Handles a Heartbeat request. @throws KafkaError. */
 export function heartbeat(shard: GroupShard, request: HeartbeatRequest): void {
   const consumerGroup = shard.consumer.find(request.groupId)
   if (consumerGroup !== undefined) shard.classicMembers.heartbeat(consumerGroup, request)
-  else shard.classic.membership.heartbeat(memberGroup(shard, request.groupId), request)
+  else shard.classic.membership.heartbeat(requireGroupOfMember(shard, request.groupId), request)
 }
 
 /**
@@ -90,8 +90,8 @@ function leaveOutcomes(members: readonly LeavingMember[], outcomes: readonly Err
   }))
 }
 
-/** Returns the classic group for a request that only members can send. @throws KafkaError UNKNOWN_MEMBER_ID. */
-function memberGroup(shard: GroupShard, groupId: string): ClassicGroup {
+/** Returns the classic group of a request that requires membership. @throws KafkaError UNKNOWN_MEMBER_ID. */
+function requireGroupOfMember(shard: GroupShard, groupId: string): ClassicGroup {
   const group = shard.groupsContaining(groupId) === shard.classic ? shard.classic.find(groupId) : undefined
   if (group === undefined) throw new KafkaError('UNKNOWN_MEMBER_ID')
   return group

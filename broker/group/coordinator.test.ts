@@ -31,30 +31,33 @@ describe('joining', () => {
 
   it('creates member ids from the client id or the instance id, with a UUID', async () => {
     const fixture = new GroupFixture()
-    const dynamicJoin = fixture.join({}, { mustKnowMemberId: true })
+    const dynamicJoin = fixture.join({}, { requiresKnownMemberId: true })
     await fixture.settle()
     expect(errorOf(dynamicJoin.value)).toBe('MEMBER_ID_REQUIRED')
     expect(dynamicJoin.value?.memberId).toMatch(
       /^app-[0-9a-f]{8}-[0-9a-f]{4}-4[0-9a-f]{3}-[89ab][0-9a-f]{3}-[0-9a-f]{12}$/,
     )
-    const staticJoin = fixture.join({ groupInstanceId: 'till-1' }, { mustKnowMemberId: true })
+    const staticJoin = fixture.join({ groupInstanceId: 'till-1' }, { requiresKnownMemberId: true })
     await fixture.advance(10_000)
     expect(staticJoin.value).toMatchObject({ errorCode: 0 })
     expect(staticJoin.value?.memberId).toMatch(/^till-1-/)
   })
 
-  it('accepts a member that repeats its request with the new member id', async () => {
+  it('accepts a member that rejoins with the id from MEMBER_ID_REQUIRED', async () => {
     const fixture = new GroupFixture()
-    const first = fixture.join({}, { mustKnowMemberId: true })
+    const first = fixture.join({}, { requiresKnownMemberId: true })
     await fixture.settle()
-    const secondJoin = fixture.join({ memberId: first.value?.memberId ?? '' }, { mustKnowMemberId: true })
+    const secondJoin = fixture.join(
+      { memberId: first.value?.memberId ?? '' },
+      { requiresKnownMemberId: true },
+    )
     await fixture.advance(3_000)
     expect(secondJoin.value).toMatchObject({ errorCode: 0, memberId: first.value?.memberId, generationId: 1 })
   })
 
   it('removes a member id if no client uses it before the timeout, and deletes the empty group', async () => {
     const fixture = new GroupFixture()
-    const first = fixture.join({}, { mustKnowMemberId: true })
+    const first = fixture.join({}, { requiresKnownMemberId: true })
     await fixture.advance(10_000)
     expect(fixture.coordinator.listGroups()).toEqual([])
     const lateJoin = fixture.join({ memberId: first.value?.memberId ?? '' })
@@ -129,7 +132,7 @@ describe('joining', () => {
     ])
   })
 
-  it('returns the current generation for a repeated JoinGroup request, and rebalances if the metadata has changed', async () => {
+  it('returns the current generation for a retried JoinGroup request, and rebalances if the metadata has changed', async () => {
     const fixture = new GroupFixture()
     const { b, generation } = await fixture.stablePair()
     const repeatedJoin = fixture.join({ memberId: b })
@@ -362,7 +365,7 @@ describe('stopping', () => {
     const fixture = new GroupFixture()
     await fixture.stablePair()
     const pendingJoin = fixture.join()
-    const memberIdResponse = fixture.join({ groupId: 'other' }, { mustKnowMemberId: true })
+    const memberIdResponse = fixture.join({ groupId: 'other' }, { requiresKnownMemberId: true })
     await fixture.settle()
     expect(memberIdResponse.value).not.toBeNull()
     await fixture.stop()

@@ -64,7 +64,7 @@ export interface GroupCoordinatorOptions {
   /** The settings of one group. The configs of the group override the broker configs. */
   readonly groupSettings: (groupId: string) => GroupSettings
   readonly logger: Logger
-  /** The stored states of share partitions. */
+  /** Access to the share coordinator's state of share partitions. */
   readonly shareStates: ShareStateStore
 }
 
@@ -241,7 +241,7 @@ export class GroupCoordinator implements LeadershipListener {
   }
 
   /**
-   * Stores offsets that are committed with the producer's transaction. Returns one result for each offset.
+   * Stores offsets that take effect when the producer commits its transaction. Returns one result for each offset.
    * Rejects with KafkaError if the member is not allowed to commit.
    */
   async commitInTransaction(
@@ -347,8 +347,8 @@ export class GroupCoordinator implements LeadershipListener {
   }
 
   /**
-   * Returns the shard that stores a group. `idRule` is `named` if the group id must not be empty. An empty group id is
-   * valid only for committed offsets.
+   * Returns the shard that stores a group. With the `idRule` 'named', an empty group id is rejected. Only the offset
+   * APIs accept an empty group id.
    * @throws KafkaError NOT_COORDINATOR, COORDINATOR_LOAD_IN_PROGRESS, INVALID_GROUP_ID.
    */
   shardOf(groupId: string, idRule: 'named' | 'any' = 'any'): GroupShard {
@@ -415,7 +415,10 @@ export class GroupCoordinator implements LeadershipListener {
     }
   }
 
-  /** Logs a KafkaError; the next run tries again. Any other error is a bug and ends the worker. */
+  /**
+   * Runs a background task. A KafkaError is logged, and the next periodic run retries. Any other error is a bug and
+   * ends the worker.
+   */
   #inBackground(task: Promise<void>): void {
     task.catch((error: unknown) => {
       if (!(error instanceof KafkaError)) throw error
@@ -432,6 +435,6 @@ function checkCommit(shard: GroupShard, request: CommitRequest): void {
   const kind = shard.groupsContaining(request.groupId)
   if (kind !== undefined) kind.checkCommit(request.groupId, request)
   else if (request.generationId >= 0) {
-    throw new KafkaError(request.knowsGroupErrors ? 'GROUP_ID_NOT_FOUND' : 'ILLEGAL_GENERATION')
+    throw new KafkaError(request.supportsGroupErrorCodes ? 'GROUP_ID_NOT_FOUND' : 'ILLEGAL_GENERATION')
   }
 }

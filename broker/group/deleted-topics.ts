@@ -36,7 +36,7 @@ export class DeletedTopics {
     return true
   }
 
-  /** Stops tracking all topics except these, which still have committed offsets. */
+  /** Keeps tracking only `topics`, the topics that still have committed offsets. */
   retain(topics: ReadonlySet<string>): void {
     for (const topic of this.#seen.keys()) if (!topics.has(topic)) this.#seen.delete(topic)
   }

@@ -34,12 +34,12 @@ export interface GroupsContext {
   /** A new member id: the prefix, a dash and a random UUID. */
   readonly newMemberId: (prefix: string) => string
   /**
-   * Appends and replays records before it returns. Resolves when they are committed. Rejects with KafkaError
+   * Appends and replays records synchronously. Resolves when they are committed. Rejects with KafkaError
    * if the append fails or the commit times out.
    */
   readonly write: (records: readonly CoordinatorRecord[]) => Promise<void>
   /**
-   * Returns the consumer, share or classic groups, depending on the type of this group. Returns undefined if
+   * Returns the collection (consumer, share or classic) that contains this group. Returns undefined if
    * the group does not exist.
    */
   readonly groupsContaining: (groupId: string) => GroupsOfType | undefined
@@ -56,7 +56,7 @@ export interface Committer {
   /** True for TxnOffsetCommit, where a member may omit its id. */
   readonly isTransactional: boolean
   /** True if the client knows the error codes GROUP_ID_NOT_FOUND and STALE_MEMBER_EPOCH (v9 and later). */
-  readonly knowsGroupErrors: boolean
+  readonly supportsGroupErrorCodes: boolean
 }
 
 /** The sender of an OffsetFetch request. */
@@ -72,7 +72,7 @@ export interface GroupsOfType {
   /** Groups in memory, with or without members. */
   readonly count: number
   groupIds(): Iterable<string>
-  /** True if a group of this type has the id. */
+  /** True if a group of this type with this id exists. */
   has(groupId: string): boolean
   /**
    * Applies a record. Returns false if the record belongs to another group type. Only this function changes the
@@ -85,8 +85,8 @@ export interface GroupsOfType {
   /** True when the group has no members. */
   isEmpty(groupId: string): boolean
   /**
-   * True if the group has no members and no pending members. The group is then deleted with the last
-   * committed offset.
+   * True if the group has no members and no pending members. Such a group is deleted when its last committed offset
+   * expires.
    */
   isUnused(groupId: string): boolean
   /** @throws KafkaError NON_EMPTY_GROUP if the subscriptions of the members are unknown. */

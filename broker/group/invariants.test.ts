@@ -55,7 +55,7 @@ function sendRandomRequest(fixture: GroupFixture, client: Client, random: Seeded
     case 1:
       if (client.join === null) {
         const request = { memberId, groupInstanceId: client.instanceId, rebalanceTimeoutMs: 20_000 }
-        client.join = fixture.join(request, { mustKnowMemberId: true })
+        client.join = fixture.join(request, { requiresKnownMemberId: true })
         client.owned = []
       }
       return

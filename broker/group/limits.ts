@@ -59,12 +59,14 @@ export const MAX_REGEX_LENGTH = 8_000
 export const MAX_REGEX_INSTRUCTIONS = 10_000
 
 /**
- * Maximum time to match one regular expression with all topics. An expression that takes longer matches no
+ * Maximum time to match one regular expression against all topic names. An expression that takes longer matches no
  * topics. Common expressions need about 0.1 s for 100,000 topics.
  */
 export const MAX_REGEX_MS = 3 * SECOND_MS
 
-/** Maximum time to match all regular expressions of a group. The remaining expressions match no topics. */
+/**
+ * Maximum time to match all regular expressions of a group. Expressions that were not resolved by then match no topics.
+ */
 export const MAX_LOOKUP_MS = 12 * SECOND_MS
 
 /**

@@ -14,7 +14,7 @@ export interface OffsetKey {
 /** Committed offsets of one group in one topic, by partition. */
 export type TopicOffsets = ReadonlyMap<number, StoredOffset>
 
-/** An empty entry remains, as in Kafka. Only `removeGroup` deletes it. */
+/** The offsets of one group. As in Kafka, the entry stays when its last offset is deleted, until `removeGroup`. */
 interface GroupOffsets {
   readonly byTopic: Map<string, Map<number, StoredOffset>>
   count: number

@@ -72,7 +72,7 @@ export function decideCommit(
       if (count >= MAX_GROUP_OFFSETS) return 'INVALID_COMMIT_OFFSET_SIZE'
       count += 1
     }
-    // The record version with an expiry time has no leader epoch. So the offset in memory has no leader epoch either.
+    // An expiry time needs record version 1, which has no leader epoch. Drop the epoch, so that memory matches the log.
     const leaderEpoch = expireTimestamp === NO_EXPIRY ? committed.leaderEpoch : -1
     const value = { ...committed, leaderEpoch, commitTimestamp: nowMs, expireTimestamp, topicId: ZERO_UUID }
     records.push({ type: 'offset', group, topic, partition, value })
@@ -122,8 +122,8 @@ export function decideTopicRemoval(state: ShardState, topic: string): ClassicRec
 /** Determines when the committed offsets of a group expire. */
 export interface ExpiryRule {
   /**
-   * Time when the group became empty. The retention time starts at this time, or at the commit of each offset
-   * if this field is null.
+   * Time when the group became empty. Retention is measured from this time. If it is null, retention is measured from
+   * the commit of each offset.
    */
   readonly emptySinceMs: number | null
   /** True for topics that the group subscribes to. The offsets in these topics do not expire. */
@@ -218,7 +218,7 @@ function tombstones(group: string, topic: string, offsets: TopicOffsets): Classi
   return [...offsets.keys()].map((partition) => ({ type: 'offset', group, topic, partition, value: null }))
 }
 
-/** Clamps a time from a client, which can be any int64. The result is a safe integer and not equal to `NO_EXPIRY`. */
+/** Clamps a client-supplied time, which can be any int64. The result is a safe integer and not equal to `NO_EXPIRY`. */
 function clampedTime(timeMs: number): number {
   return Math.min(Math.max(0, timeMs), Number.MAX_SAFE_INTEGER)
 }

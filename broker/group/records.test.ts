@@ -94,7 +94,7 @@ describe('records', () => {
 })
 
 describe('replay', () => {
-  it('creates the same state from single records and from a complete log', () => {
+  it('builds the same state from live records and from records that are reloaded from the log', () => {
     const records = [
       GROUP,
       offset(0, { offset: 1 }),

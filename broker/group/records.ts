@@ -50,7 +50,7 @@ export type ClassicRecord =
       readonly value: StoredOffset | null
     }
 
-/** The expiry time of an offset for which the retention time of the broker applies. */
+/** An offset with this expiry time uses the broker's `offsets.retention.minutes`. */
 export const NO_EXPIRY = -1
 
 /** The only version of an offset record with an expiry time. It has no leader epoch. */
@@ -92,7 +92,7 @@ export function encodeRecords(
 }
 
 /**
- * Decodes a record. Returns null for an unknown type. The result does not refer to the buffers. @throws
+ * Decodes a record. Returns null for an unknown type. The result shares no memory with `key` and `value`. @throws
  * KafkaError INVALID_REQUEST, UNSUPPORTED_VERSION.
  */
 export function decodeRecord(key: Buffer, value: Buffer | null): CoordinatorRecord | null {

@@ -129,7 +129,7 @@ export class GroupShard implements CoordinatorShard {
   }
 
   /**
-   * Returns the consumer, share or classic groups, depending on the type of this group. Returns undefined if
+   * Returns the collection (consumer, share or classic) that contains this group. Returns undefined if
    * the group does not exist.
    */
   groupsContaining(groupId: string): GroupsOfType | undefined {

@@ -63,10 +63,10 @@ describe('committed offsets', () => {
     expect(whileCompleting.error).toBe('REBALANCE_IN_PROGRESS')
   })
 
-  it('are rejected if they have a generation and the group does not exist, with an error code that the client knows', async () => {
+  it('are rejected with a version-specific error if the commit has a generation but the group does not exist', async () => {
     const fixture = new GroupFixture()
     const oldCommit = fixture.commit({ generationId: 3, memberId: 'a' })
-    const newClientCommit = fixture.commit({ generationId: 3, memberId: 'a', knowsGroupErrors: true })
+    const newClientCommit = fixture.commit({ generationId: 3, memberId: 'a', supportsGroupErrorCodes: true })
     await fixture.settle()
     expect([oldCommit.error, newClientCommit.error]).toEqual(['ILLEGAL_GENERATION', 'GROUP_ID_NOT_FOUND'])
   })
@@ -82,7 +82,7 @@ describe('committed offsets', () => {
     expect(fixture.heartbeat(a, generation)).toBe('NONE')
   })
 
-  it('expire when the group was empty for the retention time', async () => {
+  it('expire when the group has been empty for the retention time', async () => {
     const offsetsRetentionMs = 3_600_000
     const fixture = new GroupFixture({ settings: { offsetsRetentionMs } })
     const { a, b, generation } = await fixture.stablePair()
@@ -216,7 +216,7 @@ describe('a group coordinator', () => {
     expect(thirdCoordinator.coordinator.listGroups()).toEqual([])
   })
 
-  it('deletes an empty group at the next retention check after the topic of its last committed offset was deleted', async () => {
+  it('deletes an empty group at the next retention check, once its only topic is deleted', async () => {
     const fixture = new GroupFixture()
     fixture.commit({ offset: 5 })
     await fixture.advance(1_000)

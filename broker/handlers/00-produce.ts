@@ -13,10 +13,10 @@ import { countRejectedBatch } from './produce/count-rejected-batch.ts'
 import { logRejectedBatch } from './produce/log-rejected-batch.ts'
 import { recordErrorsOf } from './produce/record-errors.ts'
 import {
-  type CheckedTopic,
-  findRefusedRecords,
-  type RefusedRecords,
+  findRejectedBatches,
+  type RejectedBatches,
   topicsWithSchemas,
+  type ValidatedTopic,
 } from './produce/schema-validation.ts'
 import {
   NOTHING_VERIFIED,
@@ -35,16 +35,16 @@ const INTERNAL_CLIENT_ID = '__admin_client'
 
 interface AppendedPartition {
   readonly partitionResponse: ProduceResponsePartitionInput
-  /** The commit that the response must wait for, or null. */
+  /** The append whose replication the response must wait for (acks=all), or null. */
   readonly pending: PendingCommit | null
 }
 
 /**
  * Produce (key 0), v3-v13, advertised from v0.
  *
- * The append determines the order of batches. With acks=all, the response waits for the high watermark. While
- * a request waits for the verification of its transaction or of its schemas, later requests of the connection
- * also wait. With acks=0 there is no response, and an error closes the connection.
+ * Batches are appended in the order in which their requests arrive. With acks=all, the response waits for the high
+ * watermark. While a request waits for the verification of its transaction or of its schemas, later requests of the
+ * connection also wait. With acks=0 there is no response, and an error closes the connection.
  *
  * v0-v2 contain the message sets of Kafka before 0.11 and return UNSUPPORTED_VERSION. The broker advertises
  * them because librdkafka disables compression if the minimum version is above 0 (KAFKA-18659).
@@ -69,7 +69,7 @@ export const produceHandler = brokerHandler({
 /** The results of the checks before the append. */
 interface Checks {
   readonly verified: Verified
-  readonly refused: RefusedRecords
+  readonly refused: RejectedBatches
 }
 
 const NO_CHECKS: Checks = { verified: NOTHING_VERIFIED, refused: new Map() }
@@ -77,11 +77,11 @@ const NO_CHECKS: Checks = { verified: NOTHING_VERIFIED, refused: new Map() }
 function check(
   request: ProduceRequest,
   context: RequestContext<BrokerServices>,
-  checkedTopics: readonly CheckedTopic[],
+  checkedTopics: readonly ValidatedTopic[],
 ): Checks | Promise<Checks> {
   const verified = verifyTransaction(request, context)
   if (checkedTopics.length === 0 && !(verified instanceof Promise)) return { ...NO_CHECKS, verified }
-  return Promise.all([verified, findRefusedRecords(checkedTopics, context)]).then(([result, refused]) => ({
+  return Promise.all([verified, findRejectedBatches(checkedTopics, context)]).then(([result, refused]) => ({
     verified: result,
     refused,
   }))

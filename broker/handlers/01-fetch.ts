@@ -47,7 +47,7 @@ export const fetchHandler = brokerHandler({
     if (throttled !== null) return throttled
     const plan = context.services.fetchSessions.plan(request, context.version)
     const first = attemptFetch(request, plan, context, { isFirst: true })
-    if (isEnough(request, first.results)) return respond(plan, first, context)
+    if (canRespond(request, first.results)) return respond(plan, first, context)
     const watched = first.results.flatMap(({ partition }) => (partition === null ? [] : [partition]))
     const appendedBytes = trackAppendedBytes(watched, isolationOf(request))
     const hasLeaderChanged = trackLeadership(watched)
@@ -61,7 +61,7 @@ export const fetchHandler = brokerHandler({
             const shouldRead = firstBytes + appendedBytes() >= request.minBytes || hasLeaderChanged()
             if (!shouldRead) return false
             const latest = attemptFetch(request, plan, context)
-            if (isEnough(request, latest.results)) sufficientRead = latest
+            if (canRespond(request, latest.results)) sufficientRead = latest
             else latest.lease.release()
             return sufficientRead !== null
           },
@@ -98,8 +98,8 @@ function throttledResponse(
 }
 
 /**
- * The records of one read and their memory. The memory is released after the response is sent. If no response
- * is sent, it is released immediately.
+ * The result of one read, with its pooled buffers. The buffers are released after the response is sent. If no response
+ * is sent, they are released immediately.
  */
 interface FetchAttempt {
   readonly results: readonly TargetResult[]
@@ -169,7 +169,7 @@ function isolationOf(request: FetchRequest): IsolationLevel {
  * Returns true if the broker can respond immediately: after an error, if the maximum wait time is 0, or when the
  * requested number of bytes is available.
  */
-function isEnough(request: FetchRequest, results: readonly TargetResult[]): boolean {
+function canRespond(request: FetchRequest, results: readonly TargetResult[]): boolean {
   if (request.maxWaitMs <= 0 || results.length === 0) return true
   if (
     results.some(
@@ -185,15 +185,15 @@ function bytesOf(results: readonly TargetResult[]): number {
 }
 
 /**
- * Returns a function that returns the bytes added to the partitions since this call. It counts only bytes that readers
- * with this isolation level can read. The broker uses the number to avoid reads that would return too few records.
+ * Returns a function that estimates how many bytes have become readable at this isolation level since this call. A long
+ * poll uses it to avoid reading the log before `minBytes` are available.
  */
 function trackAppendedBytes(partitions: readonly Partition[], isolation: IsolationLevel): () => number {
   const before = partitions.map((partition) => ({
     sizeBytes: partition.log.sizeBytes,
     visibleEnd: partition.visibleEnd(isolation),
-    // The size of stored records that are not yet visible is unknown here. When they become visible, the
-    // broker must read them to determine their size.
+    // Records above the high watermark or the last stable offset have an unknown size. When they become visible, only a
+    // read can measure them.
     hasHidden: partition.visibleEnd(isolation) < partition.log.logEndOffset,
   }))
   return () => {

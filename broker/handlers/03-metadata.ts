@@ -69,7 +69,7 @@ function anyBrokerId({ image, brokerId }: BrokerServices): number {
     : (image.unfencedBrokers()[0]?.brokerId ?? -1)
 }
 
-/** The address of a broker for the clients of a listener. */
+/** The advertised address of a broker on a listener. */
 export function endpointOf(
   broker: BrokerImage,
   listener: string,
@@ -118,7 +118,8 @@ function topicsFor(
     if (name === null || topicId !== ZERO_UUID) {
       return topicError({ name: name ?? '', topicId, error: 'INVALID_REQUEST' })
     }
-    // The error is the same for missing topics, to hide which topics exist.
+    // An unauthorized client gets the same error for existing and missing topics, so it cannot learn which topics
+    // exist.
     if (!mayDescribe(name))
       return topicError({ name, topicId: ZERO_UUID, error: 'TOPIC_AUTHORIZATION_FAILED' })
     const topic = image.topics.get(name)
@@ -134,7 +135,7 @@ function topicsFor(
   return responses
 }
 
-/** Returns true if the client may create the topic. */
+/** Returns true if the client is authorized to create the topic. */
 function isCreatable(name: string, session: Session): boolean {
   return session.authorize('CREATE', 'CLUSTER', CLUSTER_NAME) || session.authorize('CREATE', 'TOPIC', name)
 }

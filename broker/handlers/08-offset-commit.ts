@@ -67,7 +67,7 @@ async function commit(
         generationId: request.generationIdOrMemberEpoch,
         retentionTimeMs: request.retentionTimeMs,
         isTransactional: false,
-        knowsGroupErrors: version >= FIRST_VERSION_WITH_GROUP_ERRORS,
+        supportsGroupErrorCodes: version >= FIRST_VERSION_WITH_GROUP_ERRORS,
       },
       offsets,
     )

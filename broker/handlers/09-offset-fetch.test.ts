@@ -22,7 +22,7 @@ function offsetsIn(response: OffsetFetchResponse, version: number) {
   return topics.flatMap(({ partitions }) => partitions.map(({ committedOffset }) => committedOffset))
 }
 
-async function committed(): Promise<GroupFixture> {
+async function fixtureWithCommittedOffset(): Promise<GroupFixture> {
   const fixture = new GroupFixture()
   fixture.commit({ partition: 1, offset: 42 })
   await fixture.settle()
@@ -33,7 +33,7 @@ describe('OffsetFetch', () => {
   it.each(VERSIONS)(
     'returns committed offsets, and -1 for partitions without a committed offset, in v%i',
     async (version) => {
-      const fixture = await committed()
+      const fixture = await fixtureWithCommittedOffset()
       const response = await fixture.call(offsetFetchHandler, offsetFetch, {
         version,
         request: request(version, [1, 0]),
@@ -45,7 +45,7 @@ describe('OffsetFetch', () => {
   it.each(VERSIONS.filter((version) => version >= 2))(
     'returns all committed offsets if the request contains no topics in v%i',
     async (version) => {
-      const fixture = await committed()
+      const fixture = await fixtureWithCommittedOffset()
       const response = await fixture.call(offsetFetchHandler, offsetFetch, {
         version,
         request: request(version, null),
@@ -55,7 +55,7 @@ describe('OffsetFetch', () => {
   )
 
   it('returns a separate result for each group', async () => {
-    const fixture = await committed()
+    const fixture = await fixtureWithCommittedOffset()
     const call = { version: 9, request: request(9, [1], ['shop', 'other']) }
     const response = await fixture.call(offsetFetchHandler, offsetFetch, call)
     expect(
@@ -67,7 +67,7 @@ describe('OffsetFetch', () => {
   })
 
   it('rejects unknown topic ids', async () => {
-    const fixture = await committed()
+    const fixture = await fixtureWithCommittedOffset()
     const topics = [
       { topicId: topicIdOf('missing'), partitionIndexes: [0] },
       { topicId: topicIdOf('orders'), partitionIndexes: [1] },
@@ -83,7 +83,7 @@ describe('OffsetFetch', () => {
   })
 
   it('returns a group-level error in the correct field for each version', async () => {
-    const fixture = await committed()
+    const fixture = await fixtureWithCommittedOffset()
     fixture.moveCoordinator({ leaderId: 2, leaderEpoch: 1, partitionEpoch: 1 })
     const code = errorCode('NOT_COORDINATOR')
     const call = (version: number) =>

@@ -96,7 +96,10 @@ async function fetchById(group: OffsetFetchRequestGroup, requireStable: boolean,
   })
 }
 
-/** Fetches the offsets of the topics that the client may describe. @throws KafkaError GROUP_AUTHORIZATION_FAILED. */
+/**
+ * Fetches the offsets of the topics that the client is authorized to describe. @throws KafkaError
+ * GROUP_AUTHORIZATION_FAILED.
+ */
 async function fetchAuthorizedOffsets(
   groupId: string,
   topics: readonly TopicPartitions[] | null,

@@ -78,7 +78,7 @@ function findCoordinatorOf(
   }
 }
 
-/** @throws KafkaError for a group or transactional id that the client may not describe. */
+/** @throws KafkaError for a group or transactional id that the client is not authorized to describe. */
 function requireAccess(session: Session, keyType: number, key: string): void {
   if (keyType === SHARE_KEY_TYPE) session.requireCluster('CLUSTER_ACTION')
   else session.require('DESCRIBE', keyType === GROUP_KEY_TYPE ? 'GROUP' : 'TRANSACTIONAL_ID', key)

@@ -24,7 +24,7 @@ export const joinGroupHandler = brokerHandler({
       clientId,
       clientHost: session.clientHost,
       closed: session.closed,
-      mustKnowMemberId: version >= FIRST_VERSION_WITH_REQUIRED_MEMBER_ID,
+      requiresKnownMemberId: version >= FIRST_VERSION_WITH_REQUIRED_MEMBER_ID,
       canSkipAssignment: version >= FIRST_VERSION_WITH_SKIP_ASSIGNMENT,
     })
     return convertToVersion(response, version)

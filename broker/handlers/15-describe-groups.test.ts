@@ -13,7 +13,7 @@ function send(fixture: GroupFixture, version: number, includeAuthorizedOperation
 
 describe('DescribeGroups', () => {
   it.each([0, 1, 2, 3, 4, 5, 6])(
-    'returns the members of a group, and reports an unknown group as each version requires, in v%i',
+    'returns the members of a group, and Dead or an error for an unknown group, in v%i',
     async (version) => {
       const fixture = new GroupFixture()
       const { a, b } = await fixture.stablePair()

@@ -3,7 +3,7 @@ import { errorCode, KafkaError } from '../wire/kafka-error.ts'
 import type { RequestContext } from './handler.ts'
 import { brokerHandler } from './services.ts'
 
-/** Before v1, the client sends the SASL messages without a Kafka request around them. */
+/** Before v1, the client sends raw SASL tokens instead of SaslAuthenticate requests. */
 const FIRST_VERSION_WITH_SASL_AUTHENTICATE = 1
 
 /** SaslHandshake (key 17), v0-v1: selects the SASL mechanism. Brokers and controllers use this definition. */

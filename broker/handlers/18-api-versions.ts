@@ -23,8 +23,8 @@ const FIRST_VERSION_WITH_LEVEL_ZERO = 4
 
 /**
  * ApiVersions (key 18), v0-v4. Reads the handler table of the listener, so it advertises only supported
- * versions. If the cluster advertises an older Kafka release, clients see fewer versions, but nodes can still
- * use all of them. For an unknown version of this request, the request loop responds in version 0 with error
+ * versions. If the cluster emulates an older Kafka release (`--kafka-version`), clients see fewer versions, but nodes
+ * can still use all of them. For an unknown version of this request, the request loop responds in version 0 with error
  * 35 (UNSUPPORTED_VERSION).
  */
 export const apiVersionsHandler = brokerHandler({

@@ -5,8 +5,8 @@ import { brokerHandler } from './services.ts'
 import { splitBy } from './split-by.ts'
 
 /**
- * CreateTopics (key 19), v2-v7. The broker forwards the topics that the client may create to the controller. The
- * response contains the configs of a topic only if the client may describe them.
+ * CreateTopics (key 19), v2-v7. The broker forwards the topics that the client is authorized to create to the
+ * controller. The response contains the configs of a topic only if the client is authorized to describe them.
  */
 export const createTopicsHandler = brokerHandler({
   api: createTopics,

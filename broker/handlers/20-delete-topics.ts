@@ -12,9 +12,9 @@ const FIRST_VERSION_WITH_DELETION_DISABLED = 3
 type RequestedTopic = ReturnType<typeof topicsToDelete>[number]
 
 /**
- * DeleteTopics (key 20), v1-v6. The broker forwards the topics that the client may delete to the controller. Up
- * to v5, the request has the field `topicNames`, which v6 replaced with `topics`. Clients up to v2 do not know
- * TOPIC_DELETION_DISABLED.
+ * DeleteTopics (key 20), v1-v6. The broker forwards the topics that the client is authorized to delete to the
+ * controller. Up to v5, the request has the field `topicNames`, which v6 replaced with `topics`. Clients up to v2 do
+ * not know TOPIC_DELETION_DISABLED.
  */
 export const deleteTopicsHandler = brokerHandler({
   api: deleteTopics,
@@ -45,7 +45,10 @@ function isAllowed(topic: RequestedTopic, { services, session }: RequestContext<
   return name === undefined || session.checkTopicOrCluster('DELETE', name)
 }
 
-/** The response contains the name and the id only if the client has sent it or may describe the topic. */
+/**
+ * The response repeats the name or id from the request. It reveals the other one only if the client is authorized to
+ * describe the topic.
+ */
 function deniedResult(topic: RequestedTopic, { services, session }: RequestContext<BrokerServices>) {
   const failed = {
     errorCode: errorCode('TOPIC_AUTHORIZATION_FAILED'),

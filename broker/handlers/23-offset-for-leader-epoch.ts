@@ -38,7 +38,7 @@ function findEndOffset(
   },
 ) {
   try {
-    // Followers have access through CLUSTER_ACTION.
+    // Followers have CLUSTER_ACTION, so they need no permission on the topic.
     if (!session.authorize('CLUSTER_ACTION', 'CLUSTER', CLUSTER_NAME))
       session.require('DESCRIBE', 'TOPIC', topic)
     const partition = services.replicas.get(topic, query.partition)

@@ -15,7 +15,7 @@ const FIRST_VERSION_WITH_TRANSACTION_ABORTABLE = 4
 
 const DEFAULT_RETENTION = -1
 
-/** Marks a batch without sequence numbers. Coordinators write these batches for producers. */
+/** Marks a batch without sequence numbers. The group coordinator writes such batches on behalf of the producer. */
 const NO_SEQUENCE = -1
 
 /** Verification errors after which the client retries with the same group coordinator. */
@@ -69,7 +69,7 @@ export const txnOffsetCommitHandler = brokerHandler({
   },
 })
 
-/** Returns the error if the client may not use the transaction or the group, or null. */
+/** Returns the error if the client is not authorized to use the transaction or the group, or null. */
 function deniedError(
   { transactionalId, groupId }: TxnOffsetCommitRequest,
   session: Session,
@@ -99,7 +99,7 @@ async function commit(
         generationId: request.generationId,
         retentionTimeMs: DEFAULT_RETENTION,
         isTransactional: true,
-        knowsGroupErrors: false,
+        supportsGroupErrorCodes: false,
       },
       producer,
       input.offsets,

@@ -4,7 +4,10 @@ import { failCreatePartitions } from './failures.ts'
 import { brokerHandler } from './services.ts'
 import { splitBy } from './split-by.ts'
 
-/** CreatePartitions (key 37), v0-v3. The broker forwards the topics that the client may alter to the controller. */
+/**
+ * CreatePartitions (key 37), v0-v3. The broker forwards the topics that the client is authorized to alter to the
+ * controller.
+ */
 export const createPartitionsHandler = brokerHandler({
   api: createPartitions,
   versions: { min: 0, max: 3 },

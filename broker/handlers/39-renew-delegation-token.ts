@@ -3,7 +3,7 @@ import { renewDelegationToken } from '../wire/generated/renew-delegation-token.t
 import { brokerHandler } from './services.ts'
 import { failTokenChange, requireTokenAccess } from './token-errors.ts'
 
-/** RenewDelegationToken (key 39), v1-v2. The controller checks whether the client may change the token. */
+/** RenewDelegationToken (key 39), v1-v2. The controller checks whether the client is authorized to change the token. */
 export const renewDelegationTokenHandler = brokerHandler({
   api: renewDelegationToken,
   versions: { min: 1, max: 2 },

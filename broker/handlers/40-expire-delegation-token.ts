@@ -3,7 +3,9 @@ import { expireDelegationToken } from '../wire/generated/expire-delegation-token
 import { brokerHandler } from './services.ts'
 import { failTokenChange, requireTokenAccess } from './token-errors.ts'
 
-/** ExpireDelegationToken (key 40), v1-v2. The controller checks whether the client may change the token. */
+/**
+ * ExpireDelegationToken (key 40), v1-v2. The controller checks whether the client is authorized to change the token.
+ */
 export const expireDelegationTokenHandler = brokerHandler({
   api: expireDelegationToken,
   versions: { min: 1, max: 2 },

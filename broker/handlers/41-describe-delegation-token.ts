@@ -6,7 +6,10 @@ import { brokerHandler } from './services.ts'
 import type { Session } from './session.ts'
 import { requireTokenAccess } from './token-errors.ts'
 
-/** DescribeDelegationToken (key 41), v1-v3: returns the tokens that the client owns, may renew or may describe. */
+/**
+ * DescribeDelegationToken (key 41), v1-v3: returns the tokens that the client owns, or is authorized to renew or
+ * describe.
+ */
 export const describeDelegationTokenHandler = brokerHandler({
   api: describeDelegationToken,
   versions: { min: 1, max: 3 },

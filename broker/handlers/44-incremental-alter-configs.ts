@@ -5,7 +5,7 @@ import { brokerHandler } from './services.ts'
 
 /**
  * IncrementalAlterConfigs (key 44), v0-v1. The operations are set, delete, append and subtract. The broker forwards
- * the resources that the client may change to the controller.
+ * the resources that the client is authorized to change to the controller.
  */
 export const incrementalAlterConfigsHandler = brokerHandler({
   api: incrementalAlterConfigs,

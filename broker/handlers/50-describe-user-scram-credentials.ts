@@ -31,7 +31,7 @@ export const describeUserScramCredentialsHandler = brokerHandler({
   },
   fail: ({ code, message }, { users }) => {
     const failure = { errorCode: code, errorMessage: message }
-    // As in Kafka, each requested user has a result without a name.
+    // As in Kafka, an error response has one result per requested user, with an empty user name.
     return { ...failure, results: (users ?? []).map(() => ({ ...failure, user: '', credentialInfos: [] })) }
   },
 })

@@ -30,7 +30,7 @@ export const describeTransactionsHandler = brokerHandler({
   }),
 })
 
-/** The partitions of topics that the client may not describe are not in the result. */
+/** The partitions of topics that the client is not authorized to describe are not in the result. */
 function stateOf(transaction: Transaction, session: Session) {
   return {
     errorCode: 0,

@@ -32,7 +32,7 @@ export const describeTopicPartitionsHandler = brokerHandler({
     for (const name of namesFor(image, request)) {
       const from = name === cursor?.topicName ? cursor.partitionIndex : 0
       if (!session.authorize('DESCRIBE', 'TOPIC', name)) {
-        // If the client asks for all topics, the response contains only the topics that it may describe.
+        // If the client asks for all topics, the response contains only the topics that it is authorized to describe.
         if (request.topics.length > 0) topics.push(failedTopic(name, 'TOPIC_AUTHORIZATION_FAILED'))
         continue
       }

@@ -40,9 +40,8 @@ const RECORD_LIMIT_MODE = 1
  * acknowledgements in the request. A session stores the partitions of the member (KIP-932). v2 adds the
  * strict record limit (KIP-1206) and the renewal of locks (KIP-1222).
  *
- * There are two differences from Apache Kafka. An unknown topic id returns UNKNOWN_TOPIC_ID for its
- * partition, but Kafka ends the session. A null group or member returns INVALID_REQUEST, but Kafka returns
- * UNKNOWN_SERVER_ERROR.
+ * There are two differences from Apache Kafka. An unknown topic id returns UNKNOWN_TOPIC_ID for its partition, whereas
+ * Kafka ends the session. A null group or member returns INVALID_REQUEST, whereas Kafka returns UNKNOWN_SERVER_ERROR.
  */
 export const shareFetchHandler = brokerHandler({
   api: shareFetch,
@@ -135,11 +134,11 @@ async function acquireRecords(
   const { services, buffers } = context
   const [readable, denied] = splitByReadAccess([...session.partitions.values()], context)
   // Each request starts with another partition, so that no partition is always last.
-  const turn = readable.length === 0 ? 0 : request.shareSessionEpoch % readable.length
+  const rotation = readable.length === 0 ? 0 : request.shareSessionEpoch % readable.length
   const limit = Math.min(request.maxBytes, services.configs.broker.fetchMaxBytes)
   const fetched = await services.share.fetch({
     member: session,
-    partitions: [...readable.slice(turn), ...readable.slice(0, turn)],
+    partitions: [...readable.slice(rotation), ...readable.slice(0, rotation)],
     maxWaitMs: request.maxWaitMs,
     minBytes: request.minBytes,
     maxBytes: () => Math.min(limit, Math.max(0, MAX_UNSENT_FETCH_BYTES - buffers.leasedBytes)),

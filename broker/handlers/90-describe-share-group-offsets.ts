@@ -55,8 +55,8 @@ async function describe(
   )
   const describedPartitions = await Promise.all(
     named.map(async (each) => ({ ...each, partitionResponse: await describeOne(groupId, each, services) })),
-  ) // the number of requested partitions, or of partitions in the group, limits the parallel tasks
-  // If the client asks for all topics, the response contains only the topics that it may describe.
+  ) // concurrency is bounded by the number of partitions
+  // If the client asks for all topics, the response contains only the topics that it is authorized to describe.
   const failed = topics === null ? [] : denied
   return byTopicName([
     ...describedPartitions,

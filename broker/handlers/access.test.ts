@@ -99,7 +99,7 @@ describe('access to every API', () => {
     },
   )
 
-  it('hides groups and topics that the client may not describe', async () => {
+  it('hides groups and topics that the client is not authorized to describe', async () => {
     await setPermissions([])
     const metadata = brokerTable.get(3)
     const all = { topics: null } as never

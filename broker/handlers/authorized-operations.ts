@@ -36,7 +36,7 @@ export function authorizedOperations(
   return bits
 }
 
-/** Returns the allowed operations on the cluster, or 0 if the client may not describe the cluster. */
+/** Returns the allowed operations on the cluster, or 0 if the client is not authorized to describe the cluster. */
 export function clusterOperations(session: Session): number {
   if (!session.authorize('DESCRIBE', 'CLUSTER', CLUSTER_NAME)) return 0
   return authorizedOperations(session, 'CLUSTER', CLUSTER_NAME)

@@ -1,4 +1,4 @@
-/** Checks whether a client may read or change the configs of a resource. */
+/** Checks whether a client is authorized to read or change the configs of a resource. */
 import { CONFIG_RESOURCE } from '../metadata/configs.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import type { Session } from './session.ts'
@@ -21,8 +21,8 @@ export function requireConfigAccess(
 }
 
 /**
- * Returns the resources whose configs the client may change, and an error result for each denied resource. With no
- * denied resource, `allowed` is the same list.
+ * Returns the resources whose configs the client is authorized to change, and an error result for each denied resource.
+ * With no denied resource, `allowed` is the same list.
  */
 export function splitByConfigAccess<Resource extends ConfigResource>(
   resources: readonly Resource[],

@@ -11,7 +11,7 @@ import type { Session } from './session.ts'
 
 /**
  * Creates a handler that forwards the request to the controller in the newest version and returns its
- * response. `authorize` throws an error if the client may not send the request.
+ * response. `authorize` throws an error if the client is not authorized to send the request.
  */
 export function createForwardingHandler<
   Req extends ReqInput,

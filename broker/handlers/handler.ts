@@ -33,8 +33,8 @@ export interface RequestContext<Services> {
 
 /**
  * The handler of one API. `handle` returns null only if the protocol requires no response (acks=0). `fail` creates the
- * response for a request-level error. If `fail` is missing, the connection is closed. The types of the request and the
- * response are checked in `defineHandler`, because they are not part of this type.
+ * response for a request-level error. If `fail` is missing, the connection is closed. This type erases the request and
+ * response types; `defineHandler` checks them.
  */
 export interface AnyHandler<Services> {
   readonly api: AnyApiCodec

@@ -41,7 +41,7 @@ describe('a cluster that advertises an older release', () => {
     expect(response.supportedFeatures).toEqual([{ name: 'metadata.version', minVersion: 7, maxVersion: 19 }])
   })
 
-  it('uses the first transaction protocol before 4.0, and the second transaction protocol from 4.0 on', async () => {
+  it('uses transaction protocol v1 before Kafka 4.0, and v2 from 4.0 on', async () => {
     const { levels } = await send('4.0', 4)
     expect(levels).toEqual({ 'metadata.version': 25, 'transaction.version': 2, 'group.version': 1 })
   })
@@ -53,7 +53,7 @@ describe('a cluster that advertises an older release', () => {
     expect(response.apiKeys.find(({ apiKey }) => apiKey === 1)).toMatchObject({ maxVersion: 12 })
   })
 
-  it('replicates records, and supports all versions for its own nodes', async () => {
+  it('replicates records, because its own nodes can still use all API versions', async () => {
     const { fixture } = await send('2.8')
     await fixture.topic('orders', { assignment: [[1, 2]] })
     const batch = { records: [{ timestampMs: 1, key: null, value: Buffer.from('v') }] }

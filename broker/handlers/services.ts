@@ -42,7 +42,7 @@ export interface BrokerServices {
   /** Null if delegation tokens are disabled. */
   readonly tokenSecretKey: string | null
   readonly telemetry: ClientTelemetry
-  /** The schema registry of the cluster, for topics whose records the broker checks. */
+  /** The schema registry of the cluster, for topics with broker-side schema validation. */
   readonly schemas: SchemaLookup
   /** Asks the controller to create missing topics and does not wait for the result. */
   readonly requestTopics: (topics: readonly string[]) => void

@@ -1,7 +1,6 @@
 /**
  * Writes the decisions of the authorizer to a topic, as JSON. Identical decisions within a second become one record
- * with their count. Requests never wait for the audit log. The broker's log reports decisions that could not be
- * written.
+ * with their count. Requests never wait for the audit log. If decisions cannot be written, the broker logs a warning.
  */
 import { describeError, type Logger } from '../base/logger.ts'
 import type { Runtime } from '../base/runtime.ts'

@@ -20,7 +20,7 @@ const STARTUP_HEARTBEAT_INTERVAL_MS = 5
 /** Milliseconds before a failed registration is retried. */
 const REGISTRATION_RETRY_MS = 100
 
-/** Timeout for a heartbeat. If a controller does not respond in this time, another controller may be active. */
+/** Timeout for a heartbeat. After this time, the broker tries another controller. */
 const HEARTBEAT_TIMEOUT_MS = 2 * SECOND_MS
 
 /** initial.broker.registration.timeout.ms */
@@ -130,7 +130,7 @@ export class BrokerLifecycle {
     }
   }
 
-  /** Sends heartbeats until `shutDown` or `stop` is called. An error that rejects the promise is a bug. */
+  /** Sends heartbeats until `shutDown` or `stop` is called. The promise rejects only because of a bug. */
   async run(): Promise<void> {
     while (!this.#stopped.signal.aborted) {
       await this.#waitForHeartbeat()
@@ -150,7 +150,7 @@ export class BrokerLifecycle {
    */
   async #recover(error: KafkaError): Promise<void> {
     this.#logger.warn('heartbeat failed', { error: describeError(error) })
-    if (LOST_REGISTRATION_ERRORS.has(error.errorName)) await this.#registerOnce().catch(() => {}) // the next failed heartbeat repeats the registration
+    if (LOST_REGISTRATION_ERRORS.has(error.errorName)) await this.#registerOnce().catch(() => {}) // the next failed heartbeat retries the registration
   }
 
   /** Sends the next heartbeat immediately, to report a change. */
@@ -166,8 +166,8 @@ export class BrokerLifecycle {
   }
 
   /**
-   * Controlled shutdown: sends heartbeats until the controller has moved all leaders to other brokers, or
-   * until the timeout.
+   * Controlled shutdown: sends heartbeats until the controller has moved the leadership of all partitions to other
+   * brokers, or until the timeout.
    */
   async shutDown(): Promise<void> {
     this.#stopped.abort()

@@ -1,6 +1,6 @@
 /**
  * The listening sockets of a broker. An unsecured broker has one listener, `PLAINTEXT`. A secured broker has one or more
- * listeners for clients. Other brokers use one of them, or the listener `INTERNAL`.
+ * listeners for clients. Inter-broker traffic uses one of them, or the listener `INTERNAL`.
  */
 
 import type { KafkaRelease } from '../base/kafka-releases.ts'

@@ -23,7 +23,7 @@ const FIND_CONTROLLER_TIMEOUT_MS = 5 * SECOND_MS
 const CONNECT_TIMEOUT_MS = 2 * SECOND_MS
 const RETRY_DELAY_MS = 50
 
-/** Error codes of a controller that is not active. It has not processed the request. */
+/** Error codes from a standby controller. The request was not processed, so a retry is safe. */
 const NOT_ACTIVE_CODES: ReadonlySet<number> = new Set([
   errorCode('NOT_CONTROLLER'),
   errorCode('NOT_LEADER_OR_FOLLOWER'),
@@ -57,7 +57,7 @@ export class TcpControllerChannel implements ControllerChannel {
       const response = await connection
         .send(api, request, { version: api.maxVersion, timeoutMs })
         .catch((error: unknown) => {
-          // The controller may be blocked or stopped. Another controller may now be active.
+          // The controller might be blocked or stopped, so try the next one.
           if (error instanceof KafkaError && CONNECTION_ERRORS.has(error.errorName)) {
             connection.close()
             this.#leader.selectNext(nodeId)

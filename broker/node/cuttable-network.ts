@@ -1,7 +1,7 @@
 /**
  * Simulates a network partition between this node and other nodes, as if a switch had failed: connections are
  * accepted, but no data arrives. Nodes are identified by their ports. A node blocks only the connections that
- * it has opened, so the nodes on both sides of the partition need the same settings. When the network partition
+ * it has opened, so the nodes on both sides of the partition must block each other. When the network partition
  * ends, connections that have lost data are closed.
  */
 import type { Clock } from '../base/clock.ts'
@@ -38,7 +38,7 @@ export class CuttableNetwork implements Network {
   }
 
   async connect(options: Parameters<Network['connect']>[0]): Promise<NetworkConnection> {
-    if (this.#cutPorts.has(options.port)) await this.#waitForEnd(options)
+    if (this.#cutPorts.has(options.port)) await this.#waitUntilUnblocked(options)
     const connection = await this.#network.connect(options)
     const cuttable = new CuttableConnection(connection, () => this.#connections.delete(cuttable))
     cuttable.setCut(this.#cutPorts.has(options.port))
@@ -47,7 +47,7 @@ export class CuttableNetwork implements Network {
   }
 
   /** Resolves when the port is unblocked. Rejects after the timeout, or with the signal's reason. */
-  #waitForEnd(options: Parameters<Network['connect']>[0]): Promise<void> {
+  #waitUntilUnblocked(options: Parameters<Network['connect']>[0]): Promise<void> {
     const { host, port, timeoutMs, signal } = options
     return new Promise((resolve, reject) => {
       const settle = (act: () => void) => {

@@ -22,7 +22,8 @@ const CONTROLLER = 'controller.listener.names'
 const DEFAULT_PROTOCOL = 'security.inter.broker.protocol'
 
 /**
- * `protocol` is the protocol of the first listener. The result is null if it is undefined, as in a cluster without security.
+ * `protocol` is the protocol of the first listener. If `protocol` is undefined, the cluster has no security and the
+ * result is null.
  * @throws KafkaError INVALID_CONFIG if the nodes could not connect to each other.
  */
 export function listenerLayoutOf(
@@ -92,7 +93,7 @@ function checkPermission({ name, protocol }: NodeListener, configs: Configs): vo
   )
 }
 
-/** On a listener for clients, the configs must allow the login of the brokers. */
+/** If brokers share a listener with clients, that listener must accept the mechanism or certificate of the brokers. */
 function checkSharedLogin({ name, protocol }: NodeListener, configs: Configs): void {
   if (usesSasl(protocol) && configs['sasl.enabled.mechanisms']?.includes('PLAIN') === false)
     throw invalidConfig(`Brokers use PLAIN on listener ${name}: add it to sasl.enabled.mechanisms`)

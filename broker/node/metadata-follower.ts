@@ -35,9 +35,8 @@ const RETRY_DELAY_MS = 100
 const NOT_LEADER: ReadonlySet<string> = new Set(['NOT_LEADER_OR_FOLLOWER', 'FENCED_LEADER_EPOCH'])
 
 /**
- * The replica id in fetches of a broker that has no replica of the metadata log. On a node with both roles, the
- * broker also uses this id. With the node id, the leader would treat the broker as the voter: it would return
- * uncommitted records and count them as replicated.
+ * The replica id that the broker of a combined node uses in metadata fetches. With its node id, the leader would
+ * mistake it for the voter on the same node: it would return uncommitted records and count them as replicated.
  */
 export const NO_REPLICA = -1
 
@@ -62,7 +61,7 @@ export class MetadataFollower {
   /** The time of the last applied record, and its age when it was applied. */
   lastApplied = { timestampMs: 0, lagMs: 0 }
   #changes = new ImageChanges()
-  #startEnd: number | null = null
+  #initialLogEndOffset: number | null = null
   #stopped = new AbortController()
 
   constructor(options: {
@@ -84,10 +83,10 @@ export class MetadataFollower {
 
   /** True after the image has reached the log end offset of the first response. */
   get isCaughtUp(): boolean {
-    return this.#startEnd !== null && this.image.lastOffset + 1 >= this.#startEnd
+    return this.#initialLogEndOffset !== null && this.image.lastOffset + 1 >= this.#initialLogEndOffset
   }
 
-  /** Replays the metadata log until `stop` is called. An error that rejects the promise is a bug. */
+  /** Replays the metadata log until `stop` is called. The promise rejects only because of a bug. */
   async run(): Promise<void> {
     while (!this.#stopped.signal.aborted) {
       try {
@@ -133,7 +132,7 @@ export class MetadataFollower {
     }
     if (code !== 0 || partition === undefined)
       throw new KafkaError(errorNameOf(code), 'Metadata fetch rejected')
-    this.#startEnd ??= partition.highWatermark
+    this.#initialLogEndOffset ??= partition.highWatermark
     const { snapshotId } = partition
     if (snapshotId.endOffset >= 0) await this.#loadSnapshot(snapshotId)
     const records = await collectInSlices(

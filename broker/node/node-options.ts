@@ -15,7 +15,7 @@ export interface ControllerAddress {
 
 /** The options of brokers and controllers. */
 export interface NodeOptions {
-  /** The node registers its MBeans here. If omitted, the node exposes no MBeans. */
+  /** The registry for the MBeans of the node. If omitted, the node exposes no MBeans. */
   readonly mbeans?: NodeMBeans
   readonly nodeId: number
   readonly clusterId: string

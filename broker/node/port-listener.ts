@@ -121,7 +121,7 @@ function listen(server: net.Server, options: net.ListenOptions): Promise<net.Ser
   return new Promise((resolve, reject) => {
     server.once('error', reject)
     server.listen(options, () => {
-      // Later errors are from connections that could not be accepted. Their clients receive an error.
+      // Ignore later errors. They come from failed accepts, which the affected clients detect themselves.
       server.off('error', reject).on('error', () => {})
       resolve(server)
     })

@@ -15,7 +15,7 @@ import { recordNameOf, schemaChangeOf } from './schema-records.ts'
 
 const TOPIC = '_schemas'
 
-/** Maximum time to read new schemas. After this time, the producer sends its records again. */
+/** Maximum time to read new schemas. After this time, the batch fails with a retriable error. */
 const READ_TIMEOUT_MS = 5_000
 
 export interface RegisteredSchemasOptions {
@@ -34,7 +34,7 @@ export class RegisteredSchemas implements SchemaLookup {
   readonly #idsByGuid = new Map<string, number>()
   /** The read that started last. Reads run one after another. */
   #lastRead: Promise<void> = Promise.resolve()
-  /** The next read, if it has not started yet. All records that arrive before its start use it. */
+  /** The next read, if it has not started yet. All batches that arrive before it starts share it. */
   #nextRead: Promise<void> | null = null
 
   constructor(options: RegisteredSchemasOptions) {

@@ -45,7 +45,7 @@ export interface RequestLoopOptions<Services> {
   readonly listener: string
   /** How clients authenticate, and what they may do. Default: everything is allowed. */
   readonly security?: SessionSecurity
-  /** Limits the rates of clients. Default: no limits. */
+  /** Client quotas. Default: no limits. */
   readonly quotas?: RequestQuotas
   /** The Kafka release whose API versions the node advertises. */
   readonly release: KafkaRelease

@@ -1,7 +1,7 @@
-/** Reads the records of the `_schemas` topic. The broker uses no library for this, so that it starts fast. */
+/** Reads the records of the `_schemas` topic. It does not load the schema libraries, so that the broker starts fast. */
 import type { StoredSchema } from '../registry/registry-types.ts'
 
-/** A version of a subject. Soft-deleted versions still count. `stored` is null after a permanent deletion. */
+/** A version of a subject. Soft-deleted versions still pass validation. `stored` is null after a permanent deletion. */
 export interface SchemaChange {
   readonly subject: string
   readonly version: number

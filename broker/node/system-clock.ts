@@ -5,7 +5,7 @@ import type { CancelTimer, Clock } from '../base/clock.ts'
 const MAX_TIMER_MS = 2_147_483_647
 
 /**
- * If a timer is late by this number of milliseconds, the thread was blocked. The node then processes received
+ * If a timer is at least this late, the thread was blocked. The node then processes received
  * data before it runs the timer. Otherwise, it would assume that other nodes have not responded.
  */
 const OVERDUE_MS = 25

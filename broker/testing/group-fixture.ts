@@ -263,7 +263,7 @@ export class GroupFixture {
     request: Partial<JoinGroupRequest> = {},
     client: {
       readonly closed?: AbortSignal
-      readonly mustKnowMemberId?: boolean
+      readonly requiresKnownMemberId?: boolean
       readonly canSkipAssignment?: boolean
     } = {},
   ): TrackedPromise<JoinGroupResponseInput> {
@@ -284,7 +284,7 @@ export class GroupFixture {
           clientId: 'app',
           clientHost: '/10.0.0.1',
           closed: client.closed ?? new AbortController().signal,
-          mustKnowMemberId: client.mustKnowMemberId ?? false,
+          requiresKnownMemberId: client.requiresKnownMemberId ?? false,
           canSkipAssignment: client.canSkipAssignment ?? true,
         },
       ),
@@ -357,7 +357,7 @@ export class GroupFixture {
     readonly offset?: number
     readonly metadata?: string
     readonly retentionTimeMs?: number
-    readonly knowsGroupErrors?: boolean
+    readonly supportsGroupErrorCodes?: boolean
   }): TrackedPromise<readonly string[]> {
     return track(
       this.coordinator.commitOffsets(
@@ -368,7 +368,7 @@ export class GroupFixture {
           groupInstanceId: options.groupInstanceId ?? null,
           retentionTimeMs: options.retentionTimeMs ?? -1,
           isTransactional: false,
-          knowsGroupErrors: options.knowsGroupErrors ?? false,
+          supportsGroupErrorCodes: options.supportsGroupErrorCodes ?? false,
         },
         [
           {

@@ -167,7 +167,7 @@ export class ClassicProtocolClient implements SimulatedConsumer {
         sessionTimeoutMs: 45_000,
         protocols: [{ name: 'range', metadata: subscriptionOf(this.subscription.topics) }],
       },
-      { mustKnowMemberId: true },
+      { requiresKnownMemberId: true },
     )
   }
 

@@ -48,7 +48,7 @@ describe('creating and deleting topics', () => {
     await client.close()
   })
 
-  it('does not repeat a CreateTopics request if the response was lost', async () => {
+  it('does not retry a CreateTopics request if the response was lost', async () => {
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], {})
     broker.on(createTopics, () => CLOSE_CONNECTION)
@@ -128,7 +128,7 @@ describe('changing configs', () => {
       })),
     }))
 
-  it('sends all existing configs again if the broker is older than Kafka 2.3', async () => {
+  it('falls back to AlterConfigs with all existing configs before Kafka 2.3', async () => {
     const broker = new FakeBroker({ brokerId: 1, ranges: KAFKA_2_1 })
     serveMetadata([broker], {})
     serveDescribeConfigs(broker)

@@ -19,8 +19,8 @@ import type {
 export interface Admin {
   describeCluster(options?: CallOptions): Promise<ClusterDescription>
   /**
-   * Returns all topics and all brokers, including fenced brokers, as `broker` reports them. Sends the request once,
-   * without retries or cache. Use it for frequent checks that must not wait for a broker that does not respond.
+   * Asks `broker` for all topics and all brokers, including fenced brokers. Sends the request once,
+   * without retries or cache. Use it for frequent health checks, which must fail fast if the broker is down.
    */
   describePlacement(options: CallOptions & { readonly broker: number | 'any' }): Promise<ClusterPlacement>
   /**
@@ -121,8 +121,7 @@ export interface Admin {
   ): Promise<readonly BrokerLogDirs[]>
   listGroups(options?: CallOptions): Promise<GroupListing>
   /**
-   * Describes classic, consumer and share groups. A group that the broker lists but cannot describe has the
-   * error UNSUPPORTED_VERSION.
+   * Describes classic, consumer and share groups. Groups of any other type have the error UNSUPPORTED_VERSION.
    */
   describeGroups(groupIds: readonly string[], options?: CallOptions): Promise<readonly GroupDescription[]>
   /** Returns the committed offsets of groups. Share groups do not commit offsets. */
@@ -157,7 +156,7 @@ export interface Admin {
   ): Promise<readonly NamedOutcome[]>
   /**
    * Removes one member from a classic group. Rejects with the error that the broker returns for this member.
-   * A running client joins again.
+   * If the consumer is still running, it rejoins the group.
    */
   removeGroupMember(
     groupId: string,
@@ -241,8 +240,7 @@ export interface FeatureDescription {
 }
 
 /**
- * The state of one transactional id. `state` is a state name of Kafka: Ongoing, PrepareCommit, CompleteAbort,
- * Empty and others.
+ * The state of one transactional id. `state` uses Kafka's names, such as Ongoing, PrepareCommit or Empty.
  */
 export interface TransactionDescription {
   readonly transactionalId: string
@@ -281,7 +279,7 @@ export interface PartitionProducer {
   readonly openSinceOffset: number
 }
 
-/** A transaction in one partition. Copy the other fields from its `PartitionProducer`. */
+/** A hanging transaction in one partition. `describeProducers` returns its producer id and epochs. */
 export interface HangingTransaction extends TopicPartition {
   readonly producerId: Int64
   readonly producerEpoch: number
@@ -339,8 +337,8 @@ export interface ResourceConfigs extends ConfigResource {
 }
 
 /**
- * One config with the ids of the Kafka protocol: `sourceId` is 1 (topic) to 8 (group), `typeId` is 1 (boolean) to 9
- * (password). 0 means unknown.
+ * One config. Source and type are the numeric ids of DescribeConfigs: `sourceId` is 1 (topic) to 8 (group), `typeId` is
+ * 1 (boolean) to 9 (password). 0 means unknown.
  */
 export interface ConfigDescription {
   readonly name: string
@@ -382,7 +380,8 @@ export interface OffsetResult extends TopicPartition {
 }
 
 /**
- * Sizes are in bytes. The sizes of the volume are -1 if the broker does not report them (before Kafka 3.3).
+ * Sizes are in bytes. `totalBytes` and `usableBytes` describe the disk. They are -1 if the broker does not report them
+ * (before Kafka 3.3).
  */
 export interface BrokerLogDirs {
   readonly brokerId: number
@@ -428,7 +427,7 @@ export interface GroupDescription {
 export interface GroupEpochs {
   /** The version of the group. Increases with every change. */
   readonly groupEpoch: number
-  /** The group epoch of the target assignment. */
+  /** The group epoch for which the target assignment was computed. */
   readonly assignmentEpoch: number
 }
 
@@ -452,7 +451,7 @@ export type GroupAssignment = readonly { readonly topic: string; readonly partit
  * these groups "modern".
  */
 export interface ModernMemberDescription {
-  /** -2: a static member that has left temporarily. */
+  /** -2 if the member is static and has left the group temporarily. */
   readonly memberEpoch: number
   /** The target assignment. `assignment` contains the current assignment. In share groups, both are equal. */
   readonly target: GroupAssignment

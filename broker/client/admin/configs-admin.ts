@@ -33,8 +33,7 @@ const RESOURCE_SOURCE_IDS: Readonly<Record<ConfigResource['type'], readonly numb
 const ANY_BROKER = -1
 
 /**
- * Returns one result per resource, in the requested order. Only the broker itself can describe the configs of
- * a broker.
+ * Returns one result per resource, in the requested order. A request for broker configs must be sent to that broker.
  */
 export async function describeConfigs(
   core: ClientCore,

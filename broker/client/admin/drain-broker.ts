@@ -25,7 +25,7 @@ export interface DrainProgress {
   readonly movedCount: number
 }
 
-/** Limits and progress reports of a drain. */
+/** Options of `drainBroker`. */
 export interface DrainOptions {
   readonly nodeId: number
   readonly clock: Clock
@@ -43,7 +43,7 @@ export async function drainBroker(
 ): Promise<void> {
   const requestedMoves = new Set<string>()
   let movedCount = 0
-  let initialCount = 0
+  let previousCount = 0
   let failedChecks = 0
   try {
     for (;;) {
@@ -58,13 +58,13 @@ export async function drainBroker(
       if (placement !== null) {
         failedChecks = 0
         const remainingCount = replicaCountOf(placement, nodeId)
-        movedCount += Math.max(0, initialCount - remainingCount)
-        initialCount = remainingCount
+        movedCount += Math.max(0, previousCount - remainingCount)
+        previousCount = remainingCount
         onProgress({ replicaCount: movedCount + remainingCount, movedCount })
         if (remainingCount === 0) return
         // Also finds topics that were created since the last check.
         const moves = planMoves(placement, nodeId, requestedMoves)
-        await begin(admin, moves, signal)
+        await startReassignments(admin, moves, signal)
         for (const move of moves) requestedMoves.add(keyOf(move))
       }
       await delay(clock, CHECK_INTERVAL_MS, signal)
@@ -76,7 +76,7 @@ export async function drainBroker(
 }
 
 /**
- * Checks whether a broker can be drained in the current state. Rejects with KafkaError:
+ * Checks whether a broker can be drained now. Rejects with KafkaError:
  * INVALID_REPLICATION_FACTOR if no other broker can take a replica, NOT_ENOUGH_REPLICAS if a broker that is
  * down has the only in-sync replica.
  */
@@ -89,11 +89,11 @@ export async function checkDrain(
   planMoves(placement, nodeId)
   if (isRunning) return
   for (const { name, partitions } of placement.topics.values()) {
-    const isOnly = partitions.some(
+    const hasOnlyInSyncReplica = partitions.some(
       ({ replicas, inSyncReplicas }) =>
         replicas.includes(nodeId) && inSyncReplicas.every((id) => id === nodeId),
     )
-    if (!isOnly) continue
+    if (!hasOnlyInSyncReplica) continue
     throw new KafkaError(
       'NOT_ENOUGH_REPLICAS',
       `Broker ${nodeId} is down and has the only in-sync replica of topic ${name}. Start it first.`,
@@ -101,7 +101,11 @@ export async function checkDrain(
   }
 }
 
-async function begin(admin: Admin, moves: readonly Reassignment[], signal: AbortSignal): Promise<void> {
+async function startReassignments(
+  admin: Admin,
+  moves: readonly Reassignment[],
+  signal: AbortSignal,
+): Promise<void> {
   for (let index = 0; index < moves.length; index += MOVES_PER_REQUEST) {
     const outcomes = await admin.alterReassignments(moves.slice(index, index + MOVES_PER_REQUEST), { signal })
     const failure = outcomes.find(
@@ -116,7 +120,7 @@ async function begin(admin: Admin, moves: readonly Reassignment[], signal: Abort
  * reverted.
  */
 async function cancelMoves(admin: Admin, nodeId: number): Promise<void> {
-  const ongoing = await admin.listReassignments().catch(() => []) // if this request fails, the code assumes that no reassignment is in progress
+  const ongoing = await admin.listReassignments().catch(() => []) // on failure, there is nothing to cancel
   const drainReassignments = ongoing.filter(({ removingReplicas }) => removingReplicas.includes(nodeId))
   const cancellations = drainReassignments.map(({ topic, partition }) => ({
     topic,
@@ -143,8 +147,8 @@ export function replicaCountOf({ topics }: ClusterPlacement, nodeId: number): nu
 
 /**
  * Selects a new broker for each replica: the broker with the fewest replicas. The broker must not have a replica of
- * the partition yet. If possible, its rack has no replica of the partition either. The other replicas remain. Skips
- * the partitions in `ongoing`, because they have additional replicas during the reassignment.
+ * the partition yet. If possible, its rack has no replica of the partition either. Replicas on other brokers do not
+ * move. Skips the partitions in `ongoing`, which are already being reassigned.
  * @throws KafkaError INVALID_REPLICATION_FACTOR if every other broker already has a replica of a partition.
  */
 export function planMoves(

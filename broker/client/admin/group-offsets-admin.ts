@@ -11,7 +11,7 @@ import { errorOf, throwIfError } from '../failures.ts'
 import { groupByTopic, partitionKey, sendItems, sendToCoordinators } from '../send-items.ts'
 import type { CommittedOffset, GroupOffsets, OffsetToCommit, PartitionOutcome } from './admin.ts'
 
-/** First OffsetFetch version for several groups (KIP-709). */
+/** First OffsetFetch version that accepts several groups in one request (KIP-709). */
 const FIRST_VERSION_FOR_SEVERAL_GROUPS = 8
 /** Last version with topic names. Later versions need topic ids, which are unknown for deleted topics. */
 const LAST_VERSION_BY_NAME = 9

@@ -29,7 +29,7 @@ const DEAD = 'Dead'
 /** First LeaveGroup version with a list of members (KIP-345). */
 const STATIC_MEMBERS_VERSION = 3
 
-/** Type of a member with the classic protocol, in ConsumerGroupDescribe v1. */
+/** The `memberType` of a member that uses the classic protocol (ConsumerGroupDescribe v1). */
 const CLASSIC_MEMBER = 0
 
 /** Returns the groups of all brokers, and an error for each broker that failed. */
@@ -48,7 +48,7 @@ export async function listGroups(core: ClientCore, scope: CallScope): Promise<Gr
                 scope,
               },
             )
-            // A broker without a coordinator has no groups.
+            // Treat COORDINATOR_NOT_AVAILABLE as an empty list.
             if (errorOf(response.errorCode)?.errorName !== 'COORDINATOR_NOT_AVAILABLE')
               throwIfError(response.errorCode)
             return response
@@ -92,7 +92,7 @@ export async function describeGroups(
     )
     for (const describeKind of [describeConsumerGroups, describeShareGroups, explainUndescribedGroups]) {
       const remainingIds = [...outcomeById]
-        .filter(([, outcome]) => mayBeOtherType(outcome))
+        .filter(([, outcome]) => mightNotBeClassic(outcome))
         .map(([groupId]) => groupId)
       if (remainingIds.length === 0) break
       outcomeById = new Map([
@@ -120,8 +120,8 @@ export async function describeGroups(
   )
 }
 
-/** For groups of other types, DescribeGroups returns an error. Before v6, it returns the state Dead. */
-function mayBeOtherType(outcome: GroupDescription | KafkaError): boolean {
+/** For a group that is not classic, DescribeGroups returns GROUP_ID_NOT_FOUND. Before v6, it returns the state Dead. */
+function mightNotBeClassic(outcome: GroupDescription | KafkaError): boolean {
   return outcome instanceof KafkaError
     ? outcome.errorName === 'GROUP_ID_NOT_FOUND'
     : outcome.state === DEAD && outcome.members.length === 0
@@ -166,10 +166,10 @@ async function explainUndescribedGroups(
   target: { readonly broker: number; readonly scope: CallScope },
 ): Promise<ReadonlyMap<string, KafkaError>> {
   const { groups } = await core.request(listGroupsApi, () => ({ statesFilter: [], typesFilter: [] }), target)
-  const queries = new Set(groupIds)
+  const requestedGroupIds = new Set(groupIds)
   return new Map(
     groups
-      .filter(({ groupId, groupType }) => queries.has(groupId) && isNotClassic(groupType))
+      .filter(({ groupId, groupType }) => requestedGroupIds.has(groupId) && isNotClassic(groupType))
       .map(({ groupId, groupType }) => [
         groupId,
         new KafkaError('UNSUPPORTED_VERSION', undescribedMessage(groupType.toLowerCase())),
@@ -281,7 +281,7 @@ function assignmentWithNames({ topicPartitions }: ConsumerGroupDescribeResponseA
   return topicPartitions.map(({ topicName, partitions }) => ({ topic: topicName, partitions }))
 }
 
-/** Decodes the assignment of a member; empty if the client does not use the consumer protocol. */
+/** Decodes the assignment of a member; empty if the bytes are not a ConsumerProtocolAssignment. */
 function assignmentOf(bytes: Buffer): GroupMemberDescription['assignment'] {
   if (bytes.length === 0) return []
   try {

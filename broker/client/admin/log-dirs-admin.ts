@@ -56,11 +56,11 @@ export async function describeLogDirs(
  * directory.
  */
 function summaryOf(brokerId: number, response: DescribeLogDirsResponse): BrokerLogDirs {
-  const sizes = response.results.filter(({ totalBytes }) => totalBytes >= 0)
+  const directoriesWithSizes = response.results.filter(({ totalBytes }) => totalBytes >= 0)
   const failure = response.results.find(({ errorCode }) => errorCode !== 0)
-  let totalBytes = sizes.length === 0 ? -1 : 0
-  let usableBytes = sizes.length === 0 ? -1 : 0
-  for (const directory of sizes) {
+  let totalBytes = directoriesWithSizes.length === 0 ? -1 : 0
+  let usableBytes = directoriesWithSizes.length === 0 ? -1 : 0
+  for (const directory of directoriesWithSizes) {
     totalBytes += directory.totalBytes
     usableBytes += Math.max(0, directory.usableBytes)
   }

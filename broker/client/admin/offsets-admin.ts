@@ -15,7 +15,7 @@ export const LATEST_TIMESTAMP = -1
 /** This timestamp requests the record with the highest timestamp (Kafka 3.0 and later). */
 const MAX_TIMESTAMP = -3
 const FIRST_VERSION_WITH_MAX_TIMESTAMP = 7
-/** First version with a timeout for the broker. */
+/** First ListOffsets version with the field `timeoutMs`. */
 const FIRST_VERSION_WITH_TIMEOUT = 10
 
 interface OffsetRow {

@@ -34,13 +34,13 @@ export function describeQuorum(core: ClientCore, scope: CallScope): Promise<Quor
         highWatermark: partition.highWatermark,
         voters: partition.currentVoters.map(replicaOf),
         observers: partition.observers.map(replicaOf),
-        features: await features(core, scope),
+        features: await fetchFeatures(core, scope),
       }
     },
   })
 }
 
-/** Tries DescribeQuorum first: in KRaft clusters, the metadata can contain any broker as the controller. */
+/** Tries DescribeQuorum first: in a KRaft cluster, the controller id in a Metadata response is a random broker. */
 export function findController(core: ClientCore, scope: CallScope): Promise<number | null> {
   return withRetries(core.runtime, scope, {
     attempt: async () => {
@@ -70,8 +70,8 @@ async function requestQuorum(core: ClientCore, scope: CallScope) {
   return partition
 }
 
-/** Always sends a request, because the levels may have changed since the connection was opened. */
-async function features(core: ClientCore, scope: CallScope): Promise<FeatureDescription[]> {
+/** Always sends a request, because the feature levels might have changed since the connection was opened. */
+async function fetchFeatures(core: ClientCore, scope: CallScope): Promise<FeatureDescription[]> {
   const response = await core.request(
     apiVersions,
     (version) => (version >= FIRST_VERSION_WITH_SOFTWARE_NAME ? CLIENT_SOFTWARE : {}),

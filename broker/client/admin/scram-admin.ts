@@ -16,7 +16,8 @@ import type { ScramUser } from './admin.ts'
 export function listScramUsers(core: ClientCore, scope: CallScope): Promise<ScramUser[]> {
   return withRetries(core.runtime, scope, {
     attempt: async () => {
-      // Null also means all users, but Apache Kafka 4.3 does not respond to a denied request with null.
+      // An empty list and null both mean all users. With null, Apache Kafka 4.3 sends no response if it denies the
+      // request.
       const response = await core.request(describeUserScramCredentials, () => ({ users: [] }), {
         broker: 'controller',
         scope,

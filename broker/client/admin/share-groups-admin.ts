@@ -26,7 +26,7 @@ import type {
 const SHARE_PROTOCOL = 'share'
 
 /**
- * Describes the share groups among the given groups of one coordinator. Rejects with KafkaError
+ * Describes groups on one coordinator, and skips those that are not share groups. Rejects with KafkaError
  * UNSUPPORTED_VERSION before Kafka 4.1.
  */
 export async function describeShareGroups(
@@ -42,7 +42,7 @@ export async function describeShareGroups(
   const outcomeById = new Map<string, GroupDescription | KafkaError>()
   for (const group of groups) {
     const error = errorOf(group.errorCode, group.errorMessage, 'Describe')
-    // If share groups are disabled, the cluster has no share groups.
+    // If the share group feature is disabled, treat the group as not found.
     if (error?.errorName === 'GROUP_ID_NOT_FOUND' || error?.errorName === 'UNSUPPORTED_VERSION') continue
     outcomeById.set(group.groupId, error ?? descriptionOf(group, target.broker))
   }
@@ -191,7 +191,7 @@ function descriptionOf(
         assignment,
         modern: {
           memberEpoch: member.memberEpoch,
-          target: assignment, // shared partitions are not revoked
+          target: assignment, // share groups have no reconciliation, so the target is the current assignment
           isClassic: false,
           subscribedTopics: member.subscribedTopicNames,
           subscribedRegex: null,

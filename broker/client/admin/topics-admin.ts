@@ -151,15 +151,15 @@ export async function deleteRecords(
   )
 }
 
-/** The time limit for the broker. It is slightly shorter than the time limit of the client. */
+/** The `timeoutMs` field of the request. It is slightly shorter than the client's own timeout. */
 function brokerTimeoutMs(core: ClientCore, scope: CallScope): number {
   return Math.max(1, Math.floor(Math.min(core.requestTimeoutMs, scope.remainingMs) * 0.9))
 }
 
 /**
  * Sends `items` to the controller. Retries the items that a node rejected because it is not the controller.
- * Does not retry after a lost response. The controller may have completed the request and would return an
- * error for the repeated request.
+ * Does not retry after a lost response. The controller might have completed the request, and a retry would then fail,
+ * for example with TOPIC_ALREADY_EXISTS.
  */
 async function sendToController<Item extends { readonly name: string }>(
   core: ClientCore,

@@ -53,7 +53,7 @@ async function transactionsOf(
   if (transactionalIds.length === 0) return []
   const descriptions = await core.request(describeTransactionsApi, () => ({ transactionalIds }), options)
   return descriptions.transactionStates
-    .filter(({ errorCode }) => errorCode === 0) // the missing transactions have expired since the first request
+    .filter(({ errorCode }) => errorCode === 0) // skips transactions that expired after ListTransactions
     .map((state) => ({
       transactionalId: state.transactionalId,
       state: state.transactionState,

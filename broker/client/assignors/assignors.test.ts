@@ -23,7 +23,7 @@ const assignToLists = (assignor: Assignor, members: readonly GroupMember[], coun
   )
 
 describe('range', () => {
-  it('assigns the additional partitions of each topic to the first members', () => {
+  it('gives the remainder to the first members if the partitions do not divide evenly', () => {
     const members = [member('b', ['t', 'u']), member('a', ['t', 'u'])]
     expect(assignToLists(rangeAssignor, members, { t: 3, u: 3 })).toEqual({
       a: { t: [0, 1], u: [0, 1] },
@@ -40,7 +40,7 @@ describe('range', () => {
     })
   })
 
-  it('assigns no partitions to some members if there are more members than partitions', () => {
+  it('leaves some members without partitions if there are more members than partitions', () => {
     expect(assignToLists(rangeAssignor, [member('a', ['t']), member('b', ['t'])], { t: 1 })).toEqual({
       a: { t: [0] },
       b: {},

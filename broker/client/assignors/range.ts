@@ -11,11 +11,11 @@ export const rangeAssignor: Assignor = {
     const sortedMembers = [...members].sort(compareMembers)
     for (const [topic, partitionCount] of partitionCounts) {
       const subscribers = sortedMembers.filter(({ topics }) => topics.includes(topic))
-      const share = Math.floor(partitionCount / Math.max(1, subscribers.length))
+      const partitionsPerMember = Math.floor(partitionCount / Math.max(1, subscribers.length))
       const extra = partitionCount % Math.max(1, subscribers.length)
       let next = 0
       for (const [index, { memberId }] of subscribers.entries()) {
-        const count = share + (index < extra ? 1 : 0)
+        const count = partitionsPerMember + (index < extra ? 1 : 0)
         const partitions = Array.from({ length: count }, (_, step) => next + step)
         next += count
         if (count > 0) assignments.get(memberId)?.set(topic, partitions)

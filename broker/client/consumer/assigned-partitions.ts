@@ -11,7 +11,7 @@ export type StartPosition = number | 'earliest' | 'latest' | 'committed'
  * assignment are ignored.
  */
 export interface AssignedPartition extends TopicPartition {
-  /** Reads the partition. Null until the offset of `start` is known. */
+  /** Reads the partition. Null until `start` has been resolved to an offset. */
   reader: PartitionReader | null
   /** The start position, if `reader` is null. */
   start: StartPosition
@@ -62,7 +62,7 @@ export class AssignedPartitions {
     }
   }
 
-  /** Moves a partition to another offset, or to a position whose offset is determined later. */
+  /** Seeks to an offset, or to a symbolic position such as 'earliest' that is resolved later. */
   move(partition: AssignedPartition, start: StartPosition): void {
     partition.start = start
     partition.seekCount += 1

@@ -6,7 +6,7 @@ import type { ClientCore } from '../client-core.ts'
 import { COORDINATOR_ERRORS, errorOf } from '../failures.ts'
 import { groupByTopic, partitionKey } from '../send-items.ts'
 
-/** Last version with topic names. Later versions require topic ids, which may be unknown. */
+/** Last version with topic names. Later versions require topic ids, which the client does not always know. */
 const LAST_VERSION_BY_NAME = 9
 
 /** The member that commits, and its generation. */

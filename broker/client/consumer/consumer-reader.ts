@@ -112,7 +112,7 @@ export class ConsumerReader {
     } else if (isPermanent) this.#storeFailure(partition, error)
   }
 
-  /** Stores an error. `poll` reports it when no records are left. */
+  /** Stores an error. `poll` reports it after it has returned the buffered records. */
   #storeFailure({ topic, partition, offset }: PartitionReader, error: unknown): void {
     if (!(error instanceof KafkaError)) throw error
     const location = `${topic}-${partition} at offset ${offset}`

@@ -37,8 +37,8 @@ export interface ConsumerOptions {
 }
 
 /**
- * A record with its partition. Key, value and header values refer to a larger buffer. Copy them if you keep
- * them.
+ * A record with its partition. Key, value and header values are slices of the fetch response. Copy them if you keep
+ * them, so that the response can be freed.
  */
 export interface ConsumerRecord extends KafkaRecord, TopicPartition {
   /** -1 if unknown. */
@@ -55,7 +55,7 @@ export interface Consumer {
    * INVALID_GROUP_ID.
    */
   subscribe(topics: readonly string[]): Promise<void>
-  /** Reads these partitions. The group does not assign partitions to this consumer. */
+  /** Assigns these partitions manually, without group management. */
   assign(partitions: readonly (TopicPartition & { readonly offset: number | 'earliest' | 'latest' })[]): void
   /** Returns the next records, or an empty list after `maxWaitMs` (default 500). */
   poll(options?: CallOptions & { readonly maxWaitMs?: number }): Promise<readonly ConsumerRecord[]>

@@ -98,7 +98,7 @@ describe('a consumer with assigned partitions', () => {
     await client.close()
   })
 
-  it('returns at most the requested number of records, and no records of paused partitions', async () => {
+  it('limits the number of records per poll, and skips paused partitions', async () => {
     const clock = new ManualClock()
     const broker = new FakeBroker({ brokerId: 1 })
     serveMetadata([broker], { t: [1, 1] })
@@ -307,7 +307,7 @@ describe('a consumer in a group', () => {
     expect(clock.pendingCount).toBe(0)
   })
 
-  it('requires a group id to subscribe and to commit', async () => {
+  it('requires a group id for subscribe and commit', async () => {
     const { client } = setUp()
     const consumer = client.consumer({})
     await expect(consumer.subscribe(['t'])).rejects.toMatchObject({ errorName: 'INVALID_GROUP_ID' })

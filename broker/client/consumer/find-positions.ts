@@ -20,7 +20,7 @@ const LAST_VERSION_BY_NAME = 9
 /** First version in which the broker can wait for offsets of open transactions. */
 const FIRST_VERSION_WITH_REQUIRE_STABLE = 7
 
-/** The settings for start positions. */
+/** The consumer settings that determine start positions. */
 export interface PositionOptions {
   readonly groupId: string | null
   readonly isolation: Isolation
@@ -28,8 +28,8 @@ export interface PositionOptions {
 }
 
 /**
- * Sets the position of every partition that has no position. Ignores partitions that were moved or revoked in the
- * meantime. Rejects with the first error, and keeps the positions that were found.
+ * Sets the position of every partition that has no position. Skips a partition if it was revoked, or `seek` was called,
+ * in the meantime. Rejects with the first error, and keeps the positions that were found.
  */
 export async function findPositions(
   core: ClientCore,
@@ -40,14 +40,16 @@ export async function findPositions(
   const withoutPosition = partitions.all.filter(({ reader }) => reader === null)
   if (withoutPosition.length === 0) return
   await core.metadata({ topics: [...new Set(withoutPosition.map(({ topic }) => topic))] }, scope)
-  const withCommittedOffset = withoutPosition.filter(({ start }) => start === 'committed')
-  if (withCommittedOffset.length > 0)
-    await applyCommitted(core, { partitions, targets: withCommittedOffset }, options)
+  const startingFromCommitted = withoutPosition.filter(({ start }) => start === 'committed')
+  if (startingFromCommitted.length > 0)
+    await applyCommitted(core, { partitions, targets: startingFromCommitted }, options)
   const withoutCommittedOffset = withoutPosition.filter(
     (partition) =>
       partition.reader === null && partitions.isAssigned(partition) && typeof partition.start === 'string',
   )
-  const moves = new Map(withoutCommittedOffset.map((partition) => [partition, partition.seekCount]))
+  const seekCountsBefore = new Map(
+    withoutCommittedOffset.map((partition) => [partition, partition.seekCount]),
+  )
   const results = await listOffsets(
     core,
     withoutCommittedOffset.map(({ topic, partition, start }) => ({
@@ -60,7 +62,7 @@ export async function findPositions(
   let failure: KafkaError | null = null
   for (const [index, { offset, error }] of results.entries()) {
     const partition = withoutCommittedOffset[index]
-    if (partition === undefined || moves.get(partition) !== partition.seekCount) continue
+    if (partition === undefined || seekCountsBefore.get(partition) !== partition.seekCount) continue
     if (!partitions.isAssigned(partition)) continue
     if (error === null) partitions.move(partition, offset)
     else failure ??= error
@@ -68,7 +70,7 @@ export async function findPositions(
   if (failure !== null) throw failure
 }
 
-/** Moves partitions to their committed offsets, or to the configured start. */
+/** Seeks to the committed offsets. Uses `autoOffsetReset` for partitions without one. */
 async function applyCommitted(
   core: ClientCore,
   work: { readonly partitions: AssignedPartitions; readonly targets: readonly AssignedPartition[] },
@@ -76,13 +78,13 @@ async function applyCommitted(
 ): Promise<void> {
   const { groupId, autoOffsetReset, scope } = options
   const { partitions, targets: committed } = work
-  const moves = new Map(committed.map((partition) => [partition, partition.seekCount]))
+  const seekCountsBefore = new Map(committed.map((partition) => [partition, partition.seekCount]))
   const offsets =
     groupId === null
       ? new Map<string, number>()
       : await committedOffsets(core, { groupId, partitions: committed }, scope)
   for (const partition of committed) {
-    if (moves.get(partition) !== partition.seekCount || !partitions.isAssigned(partition)) continue
+    if (seekCountsBefore.get(partition) !== partition.seekCount || !partitions.isAssigned(partition)) continue
     const offset = offsets.get(partitionKey(partition)) ?? -1
     if (offset >= 0) partitions.move(partition, offset)
     else if (autoOffsetReset !== 'none') partitions.move(partition, autoOffsetReset)

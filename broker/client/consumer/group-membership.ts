@@ -1,9 +1,9 @@
 /**
  * The membership of a consumer in a classic group. Joins the group, assigns partitions if the member is the leader,
- * sends heartbeats, and leaves the group. If the coordinator moves, restarts or removes the member, the member joins
- * again. This class does not handle records or positions.
+ * sends heartbeats, and leaves the group. If the coordinator moves or restarts, or if the member is removed from the
+ * group, the member joins again. This class does not handle records or positions.
  *
- * Heartbeats and requests that wait for other members (join, sync) share a separate connection. Heartbeats pause
+ * Heartbeat, JoinGroup and SyncGroup use a dedicated connection. Heartbeats pause
  * while the member joins. Source: KIP-62, KIP-345, KIP-394.
  */
 import { type CancelTimer, delay } from '../../base/clock.ts'
@@ -57,7 +57,7 @@ export class GroupMembership {
   #failure: KafkaError | null = null
   #cancelHeartbeat: CancelTimer = () => {}
   /** The partition counts that this group leader used for the assignment. Null for other members. */
-  #assignedCounts: ReadonlyMap<string, number> | null = null
+  #partitionCountsAtAssignment: ReadonlyMap<string, number> | null = null
 
   constructor(core: ClientCore, options: MembershipOptions) {
     this.#core = core
@@ -80,7 +80,7 @@ export class GroupMembership {
     this.#needsRejoin = true
   }
 
-  /** Makes the member join the group again at the next `poll`. */
+  /** Makes the member rejoin the group at the next `poll`. */
   requestRejoin(): void {
     this.#needsRejoin = true
     this.#options.onChange()
@@ -126,7 +126,7 @@ export class GroupMembership {
    * Requests metadata and checks whether the partition counts have changed since this leader assigned the partitions.
    */
   async checkPartitionCounts(): Promise<void> {
-    const counts = this.#assignedCounts
+    const counts = this.#partitionCountsAtAssignment
     if (counts === null || this.#generation === null) return
     const scope = this.#core.scope({ signal: this.#stopping.signal }, this.#core.requestTimeoutMs)
     const { topics } = await this.#core.metadata({ topics: [...counts.keys()] }, scope)
@@ -134,7 +134,7 @@ export class GroupMembership {
       const topic = topics.get(name)
       return topic !== undefined && topic.error === null && topic.partitions.length !== count
     })
-    if (hasChanged && counts === this.#assignedCounts) this.requestRejoin()
+    if (hasChanged && counts === this.#partitionCountsAtAssignment) this.requestRejoin()
   }
 
   /** Ends the membership. Sends a LeaveGroup request if the member is not static. */
@@ -204,17 +204,17 @@ export class GroupMembership {
       waitMs: rebalanceTimeoutMs,
       scope,
     })
-    this.#begin(response, member, partitionCounts)
+    this.#onJoinComplete(response, member, partitionCounts)
     return assignment
   }
 
-  #begin(
+  #onJoinComplete(
     response: JoinGroupResponse,
     member: CommittingMember,
     partitionCounts: ReadonlyMap<string, number> | null,
   ): void {
     this.#generation = member
-    this.#assignedCounts = partitionCounts
+    this.#partitionCountsAtAssignment = partitionCounts
     this.#core.logger.info('joined the group', {
       groupId: this.#options.groupId,
       memberId: member.memberId,
@@ -231,7 +231,7 @@ export class GroupMembership {
     if (error.errorName === 'UNKNOWN_MEMBER_ID' || error.errorName === 'ILLEGAL_GENERATION') {
       this.#memberId = ''
     } else if (error.isRetriable || RETRIABLE_BY_JOINING.has(error.errorName)) {
-      this.#core.logger.debug('joining the group again', {
+      this.#core.logger.debug('rejoining the group', {
         groupId: this.#options.groupId,
         reason: error.message,
       })
@@ -278,11 +278,11 @@ export class GroupMembership {
     if (this.#generation === member && !this.#isJoining) this.#scheduleHeartbeat(nextMs)
   }
 
-  /** Handles a coordinator that no longer knows this member in this generation. */
+  /** Called when the coordinator rejects the member id, the instance id or the generation. */
   #onMembershipLost(error: KafkaError): void {
     this.#cancelHeartbeat()
     this.#generation = null
-    this.#assignedCounts = null
+    this.#partitionCountsAtAssignment = null
     if (error.errorName === 'UNKNOWN_MEMBER_ID') this.#memberId = ''
     if (error.errorName === 'FENCED_INSTANCE_ID') this.#failure = error
     this.requestRejoin()
@@ -295,7 +295,7 @@ const MEMBERSHIP_LOST: ReadonlySet<KafkaError['errorName']> = new Set<KafkaError
   'FENCED_INSTANCE_ID',
 ])
 
-/** The member can join again after these errors, although the errors are not retriable in general. */
+/** These errors are not retriable, but the member can recover from them by rejoining. */
 const RETRIABLE_BY_JOINING: ReadonlySet<KafkaError['errorName']> = new Set<KafkaError['errorName']>([
   'REBALANCE_IN_PROGRESS',
   'BROKER_NOT_AVAILABLE',

@@ -33,7 +33,7 @@ export interface SyncInput {
 
 /**
  * Receives the assignment of this member. The group leader also sends the assignments of all members.
- * `partitionCounts` is null for other members.
+ * `partitionCounts` is null if this member is not the leader.
  */
 export async function syncMember(
   core: ClientCore,
@@ -44,7 +44,7 @@ export async function syncMember(
 }> {
   const { joinResponse: joined, member, scope } = input
   const isLeader = joined.leader === member.memberId && !joined.skipAssignment
-  const shares = isLeader ? await createAssignments(core, joined, scope) : null
+  const memberAssignments = isLeader ? await createAssignments(core, joined, scope) : null
   const response = await core.request(
     syncGroup,
     () => ({
@@ -52,12 +52,15 @@ export async function syncMember(
       ...member,
       protocolType: joined.protocolType,
       protocolName: joined.protocolName,
-      assignments: shares?.assignments ?? [],
+      assignments: memberAssignments?.assignments ?? [],
     }),
     { broker: input.broker, scope, connectionName: input.connectionName, waitMs: input.waitMs },
   )
   throwIfError(response.errorCode)
-  return { assignment: decodeAssignment(response.assignment), partitionCounts: shares?.counts ?? null }
+  return {
+    assignment: decodeAssignment(response.assignment),
+    partitionCounts: memberAssignments?.counts ?? null,
+  }
 }
 
 async function createAssignments(
@@ -101,7 +104,7 @@ async function createAssignments(
   }
 }
 
-/** An empty assignment may have no bytes at all. */
+/** Some clients send zero bytes for an empty assignment. */
 function decodeAssignment(bytes: Buffer): Assignment {
   if (bytes.length === 0) return new Map()
   return new Map(

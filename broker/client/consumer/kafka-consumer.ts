@@ -32,7 +32,7 @@ export class KafkaConsumer implements Consumer {
   readonly #options: ConsumerOptions
   readonly #positionOptions: PositionOptions
   readonly #reader: ConsumerReader
-  readonly #onEnd: () => void
+  readonly #onClose: () => void
   readonly #stopping = new AbortController()
   #membership: GroupMembership | null = null
   /** The background task that joins the group or finds positions. Null if no task is running. */
@@ -42,7 +42,7 @@ export class KafkaConsumer implements Consumer {
   #failure: Error | null = null
   #autoCommit: Promise<void> | null = null
   #nextAutoCommitMs: number
-  #nextCountCheckMs: number
+  #nextPartitionCountCheckMs: number
   #isPolling = false
   /** Notifies the pending poll. */
   readonly #changes = new ChangeNotifier()
@@ -54,7 +54,7 @@ export class KafkaConsumer implements Consumer {
   ) {
     this.#core = core
     this.#options = options
-    this.#onEnd = parts.onEnd
+    this.#onClose = parts.onEnd
     this.#positionOptions = {
       groupId: options.groupId ?? null,
       isolation: options.isolation ?? 'readUncommitted',
@@ -66,7 +66,7 @@ export class KafkaConsumer implements Consumer {
     })
     const nowMs = core.runtime.clock.monotonicMs()
     this.#nextAutoCommitMs = nowMs + (options.autoCommitIntervalMs ?? 0)
-    this.#nextCountCheckMs = nowMs + METADATA_MAX_AGE_MS
+    this.#nextPartitionCountCheckMs = nowMs + METADATA_MAX_AGE_MS
   }
 
   async subscribe(topics: readonly string[]): Promise<void> {
@@ -120,7 +120,7 @@ export class KafkaConsumer implements Consumer {
       )
       const untilMs = clock.monotonicMs() + waitMs
       this.#autoCommitIfDue()
-      this.#checkCountsIfDue()
+      this.#checkPartitionCountsIfDue()
       for (;;) {
         const nextTaskMs = this.#advance()
         const records = this.#reader.take(this.#options.maxPollRecords ?? DEFAULT_MAX_POLL_RECORDS)
@@ -129,9 +129,10 @@ export class KafkaConsumer implements Consumer {
           return records
         }
         this.#throwFailure()
-        const leftMs = Math.min(untilMs, Math.max(nextTaskMs, clock.monotonicMs() + 1)) - clock.monotonicMs()
+        const remainingMs =
+          Math.min(untilMs, Math.max(nextTaskMs, clock.monotonicMs() + 1)) - clock.monotonicMs()
         if (untilMs <= clock.monotonicMs()) return []
-        await this.#changes.wait(clock, leftMs, options.signal)
+        await this.#changes.wait(clock, remainingMs, options.signal)
         this.#throwIfClosed()
       }
     } finally {
@@ -189,7 +190,7 @@ export class KafkaConsumer implements Consumer {
     membership?.stop()
     await this.#task
     await membership?.leave()
-    this.#onEnd()
+    this.#onClose()
   }
 
   /** Closes the consumer immediately, without notifying the group. */
@@ -198,7 +199,7 @@ export class KafkaConsumer implements Consumer {
     this.#reader.close()
     this.#membership?.stop()
     this.#changes.notify()
-    this.#onEnd()
+    this.#onClose()
   }
 
   get #partitions(): AssignedPartitions {
@@ -236,7 +237,7 @@ export class KafkaConsumer implements Consumer {
         if (this.#stopping.signal.aborted) return
         const isTemporary =
           error instanceof KafkaError && (error.isRetriable || error.errorName === 'BROKER_NOT_AVAILABLE')
-        if (isTemporary) this.#core.logger.warn('the consumer has to wait', { reason: error.message })
+        if (isTemporary) this.#core.logger.warn('retrying after a temporary error', { reason: error.message })
         else this.#failure = error instanceof Error ? error : new KafkaError('UNKNOWN_SERVER_ERROR')
         this.#taskNotBeforeMs = clock.monotonicMs() + backoffMs(this.#taskAttempt, random)
         this.#taskAttempt += 1
@@ -321,10 +322,10 @@ export class KafkaConsumer implements Consumer {
       })
   }
 
-  #checkCountsIfDue(): void {
+  #checkPartitionCountsIfDue(): void {
     const nowMs = this.#core.runtime.clock.monotonicMs()
-    if (this.#membership === null || nowMs < this.#nextCountCheckMs) return
-    this.#nextCountCheckMs = nowMs + METADATA_MAX_AGE_MS
+    if (this.#membership === null || nowMs < this.#nextPartitionCountCheckMs) return
+    this.#nextPartitionCountCheckMs = nowMs + METADATA_MAX_AGE_MS
     this.#membership.checkPartitionCounts().catch((error: unknown) => {
       if (this.#stopping.signal.aborted) return
       this.#core.logger.debug('could not check partition counts', { reason: describeError(error) })

@@ -44,7 +44,7 @@ export class KafkaProducer implements Producer {
   readonly #queues = new Map<string, PartitionQueue>()
   readonly #sender: Sender
   readonly #lookups: TopicLookups
-  readonly #onEnd: () => void
+  readonly #onClose: () => void
   readonly #batchBytes: number
   readonly #maxBufferedBytes: number
   readonly #stickyByTopic = new Map<string, number>()
@@ -53,7 +53,7 @@ export class KafkaProducer implements Producer {
   readonly #unfinished = new Set<PendingRecord>()
   #bufferedBytes = 0
   #nextOrdinal = 0
-  #generation = newFlushGroup()
+  #currentFlushGroup = newFlushGroup()
   /** Resolves when all previous flushes have ended. */
   #flushed: Promise<unknown> = Promise.resolve()
   #activeFlushes = 0
@@ -74,7 +74,7 @@ export class KafkaProducer implements Producer {
     }
     const isIdempotent = options.isIdempotent ?? acks === -1
     this.#core = core
-    this.#onEnd = onEnd
+    this.#onClose = onEnd
     this.#batchBytes = options.batchBytes ?? DEFAULT_BATCH_BYTES
     this.#maxBufferedBytes = options.maxBufferedBytes ?? DEFAULT_BUFFERED_BYTES
     this.#lookups = new TopicLookups(core)
@@ -114,11 +114,11 @@ export class KafkaProducer implements Producer {
 
   async flush(): Promise<void> {
     if (this.#unfinished.size === 0) return
-    const generation = this.#generation
-    this.#generation = newFlushGroup()
-    generation.isSealed = true
-    if (generation.openRecords === 0) generation.whenDone.resolve()
-    this.#flushed = Promise.all([this.#flushed, generation.whenDone.promise])
+    const flushGroup = this.#currentFlushGroup
+    this.#currentFlushGroup = newFlushGroup()
+    flushGroup.isSealed = true
+    if (flushGroup.openRecords === 0) flushGroup.whenDone.resolve()
+    this.#flushed = Promise.all([this.#flushed, flushGroup.whenDone.promise])
     this.#activeFlushes += 1
     this.#sender.wake()
     try {
@@ -136,16 +136,16 @@ export class KafkaProducer implements Producer {
     this.abort(closeReason)
   }
 
-  /** Sends the batches that can be sent after a change of the producer id or the transaction. */
+  /** Wakes the sender. Call it when the producer id or the transaction state has changed. */
   sendDueBatches(): void {
     this.#sender.wake()
   }
 
-  /** Restarts the sequence numbers of every partition. No batch may be in flight. */
+  /** Restarts the sequence numbers of every partition. Call it only when no batch is in flight. */
   restartSequences(): void {
     for (const queue of this.#queues.values()) {
-      const uncertainBatches = queue.restartSequence()
-      assert(uncertainBatches.length === 0, 'all earlier batches have completed or failed')
+      const batchesWithUnknownOutcome = queue.restartSequence()
+      assert(batchesWithUnknownOutcome.length === 0, 'all earlier batches have completed or failed')
     }
   }
 
@@ -155,7 +155,7 @@ export class KafkaProducer implements Producer {
     this.#sender.stop()
     this.#waiting = []
     for (const record of this.#unfinished) record.complete(reason)
-    this.#onEnd()
+    this.#onClose()
   }
 
   /** Creates the pending record. Its promise resolves or rejects once. */
@@ -164,14 +164,14 @@ export class KafkaProducer implements Producer {
     options: SendOptions,
     promise: { readonly resolve: (sent: SentRecord) => void; readonly reject: (reason: unknown) => void },
   ): PendingRecord {
-    const generation = this.#generation
+    const flushGroup = this.#currentFlushGroup
     const { signal, timeoutMs = DEFAULT_SEND_TIMEOUT_MS } = options
     let stopWaiting = () => {}
     const end = (settlePromise: () => void) => {
       if (!this.#unfinished.has(record)) return
       stopWaiting()
       signal?.removeEventListener('abort', onAbort)
-      this.#release(record, generation)
+      this.#release(record, flushGroup)
       settlePromise()
     }
     const record: PendingRecord = {
@@ -188,7 +188,7 @@ export class KafkaProducer implements Producer {
       this.#sender.dropAbandoned()
     }
     signal?.addEventListener('abort', onAbort, { once: true })
-    generation.openRecords += 1
+    flushGroup.openRecords += 1
     this.#unfinished.add(record)
     if (this.#isBufferFull(record) || this.#lookups.cachedTopic(record) === null) {
       const timeoutMessage = `The record could not be added to a batch within ${timeoutMs} ms, because the buffer was full or the topic was not available`
@@ -228,10 +228,10 @@ export class KafkaProducer implements Producer {
 
   #addToBuffer(record: PendingRecord): void {
     if (this.#isBufferFull(record)) this.#waiting.push(record)
-    else this.#addToTopic(record)
+    else this.#reserveAndAppend(record)
   }
 
-  #addToTopic(record: PendingRecord): void {
+  #reserveAndAppend(record: PendingRecord): void {
     this.#bufferedBytes += record.sizeBytes
     record.isCounted = true
     const topic = this.#lookups.cachedTopic(record)
@@ -255,7 +255,7 @@ export class KafkaProducer implements Producer {
       this.#queues.set(key, queue)
     }
     const isFirst = queue.waitingBatches.length === 0
-    const hasBegun = queue.append(record, this.#batchBytes, () => {
+    const isNewBatch = queue.append(record, this.#batchBytes, () => {
       this.#nextOrdinal += 1
       const createdAtMs = this.#core.runtime.clock.monotonicMs()
       return new ProducerBatch({ topic: topic.name, partition, createdAtMs, ordinal: this.#nextOrdinal })
@@ -263,8 +263,8 @@ export class KafkaProducer implements Producer {
     record.stopWaiting()
     // The batch of the current sticky partition is full, so the next record without a key selects another
     // partition.
-    if (hasBegun && !isFirst) this.#stickyByTopic.delete(topic.name)
-    if (hasBegun || queue.waitingBatches.at(-1)?.isSealed === true) this.#sender.wake()
+    if (isNewBatch && !isFirst) this.#stickyByTopic.delete(topic.name)
+    if (isNewBatch || queue.waitingBatches.at(-1)?.isSealed === true) this.#sender.wake()
   }
 
   #choosePartition(record: PendingRecord, topic: TopicMetadata): number {
@@ -285,11 +285,11 @@ export class KafkaProducer implements Producer {
     return partition
   }
 
-  #release(record: PendingRecord, generation: FlushGroup): void {
+  #release(record: PendingRecord, flushGroup: FlushGroup): void {
     this.#unfinished.delete(record)
     if (record.isCounted) this.#bufferedBytes -= record.sizeBytes
-    generation.openRecords -= 1
-    if (generation.isSealed && generation.openRecords === 0) generation.whenDone.resolve()
+    flushGroup.openRecords -= 1
+    if (flushGroup.isSealed && flushGroup.openRecords === 0) flushGroup.whenDone.resolve()
     this.#addWaitingRecords()
   }
 
@@ -298,7 +298,7 @@ export class KafkaProducer implements Producer {
     for (const next of this.#waiting) {
       if (this.#unfinished.has(next)) {
         if (this.#bufferedBytes + next.sizeBytes > this.#maxBufferedBytes) break
-        this.#addToTopic(next)
+        this.#reserveAndAppend(next)
       }
       addedRecords += 1
     }
@@ -310,7 +310,7 @@ function newFlushGroup(): FlushGroup {
   return { openRecords: 0, isSealed: false, whenDone: deferred() }
 }
 
-/** Converts a small bigint to a number. */
+/** Converts a bigint timestamp to a number if no precision is lost. */
 function normalizedTimestamp(timestampMs: Int64 | undefined): Int64 | undefined {
   return typeof timestampMs === 'bigint' ? toInt64(timestampMs) : timestampMs
 }

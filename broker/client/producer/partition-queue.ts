@@ -63,7 +63,7 @@ export class PartitionQueue {
   take(identity: ProducerIdentity | null): ProducerBatch {
     const batch = this.waitingBatches.shift()
     assert(batch !== undefined, 'a batch is waiting')
-    assert(!this.isDraining, 'returned batches are sent first')
+    assert(!this.isDraining, 'requeued batches are sent first')
     batch.isSealed = true
     if (identity !== null && batch.sequence === null) {
       batch.setSequence({ ...identity, baseSequence: this.#sequence })
@@ -78,22 +78,22 @@ export class PartitionQueue {
     return [...this.batchesInFlight, ...this.#retryBatches].some(({ ordinal }) => ordinal < batch.ordinal)
   }
 
-  /** Removes a batch that has completed or failed from the batches in flight. */
+  /** Stops tracking an in-flight batch that has completed or failed. */
   finish(batch: ProducerBatch): void {
     this.#removeInFlight(batch)
     this.#requeue()
   }
 
-  /** Puts an in-flight batch back into the queue for a retry. The batch may have been split. */
-  returnForRetry(batch: ProducerBatch, parts: readonly ProducerBatch[] = [batch]): void {
+  /** Puts an in-flight batch back into the queue for a retry. If the batch was split, `parts` are its halves. */
+  requeueForRetry(batch: ProducerBatch, parts: readonly ProducerBatch[] = [batch]): void {
     this.#removeInFlight(batch)
     this.#retryBatches.push(...parts)
     this.#requeue()
   }
 
   /**
-   * Restarts the sequence numbers for another producer id. Returns the batches that must fail, because the log may
-   * already contain them with the previous producer id.
+   * Restarts the sequence numbers for another producer id. Returns the batches with an unknown outcome. They must fail,
+   * because resending them with another producer id could create duplicates.
    */
   restartSequence(): ProducerBatch[] {
     assert(this.batchesInFlight.length === 0, 'no batch is in flight when the sequence restarts')

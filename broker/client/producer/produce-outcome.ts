@@ -10,8 +10,7 @@ export type NextStep = {
   /** The broker may have appended the batch. */
   readonly isOutcomeUnknown: boolean
   /**
-   * The broker expects a lower sequence number than the sequence number of the next batch. So the producer needs a
-   * new producer id.
+   * True if the failure left a gap in the sequence numbers, so the producer needs a new producer id.
    */
   readonly needsProducerId: boolean
 } & (
@@ -34,7 +33,7 @@ const OUTCOME_UNKNOWN: ReadonlySet<ErrorName> = new Set<ErrorName>([
   'NOT_ENOUGH_REPLICAS_AFTER_APPEND',
 ])
 
-/** Errors of a broker that does not know the producer id or its last sequence number. */
+/** Errors that mean that the broker has lost the state of this producer. */
 const IDENTITY_LOST: ReadonlySet<ErrorName> = new Set<ErrorName>([
   'OUT_OF_ORDER_SEQUENCE_NUMBER',
   'UNKNOWN_PRODUCER_ID',
@@ -83,8 +82,8 @@ function kindOf(
   if (state.isIdempotent && name === 'DUPLICATE_SEQUENCE_NUMBER') return 'succeed'
   if (state.isIdempotent && IDENTITY_LOST.has(name)) {
     // If an earlier batch has failed, its missing sequence numbers cause this error.
-    const isConsequence = name === 'OUT_OF_ORDER_SEQUENCE_NUMBER' && state.hasEarlierBatches
-    return isConsequence && !state.isExpired ? 'resend' : 'identityLost'
+    const isCausedByEarlierBatch = name === 'OUT_OF_ORDER_SEQUENCE_NUMBER' && state.hasEarlierBatches
+    return isCausedByEarlierBatch && !state.isExpired ? 'resend' : 'identityLost'
   }
   if (name === 'MESSAGE_TOO_LARGE' && batch.records.length > 1) return 'split'
   const isTemporary = error.isRetriable || name === 'BROKER_NOT_AVAILABLE'

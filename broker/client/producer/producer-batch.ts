@@ -11,7 +11,7 @@ const RECORD_OVERHEAD_BYTES = 24
 /** A record whose `send` has not completed. */
 export interface PendingRecord {
   readonly topic: string
-  /** Null if the key or the producer selects the partition. */
+  /** Null if the partitioner selects the partition. */
   readonly partition: number | null
   readonly input: RecordInput
   readonly sizeBytes: number
@@ -46,7 +46,7 @@ export class ProducerBatch {
   readonly topic: string
   readonly partition: number
   readonly createdAtMs: number
-  /** The number of the batch in the order of creation. If a batch is split, both halves keep this number. */
+  /** Increases with each batch that the producer creates. If a batch is split, both halves keep this number. */
   readonly ordinal: number
   readonly records: PendingRecord[] = []
   #hasWatchers = false
@@ -97,7 +97,7 @@ export class ProducerBatch {
     this.#encoded = null
   }
 
-  /** Notifies the callers whether the broker may have written the records. */
+  /** Calls `onWriteStateChange` of each record. */
   notifyWriteState(mayBeWritten: boolean): void {
     if (!this.#hasWatchers) return
     for (const record of this.records) record.onWriteStateChange?.(mayBeWritten)
@@ -164,7 +164,7 @@ export class ProducerBatch {
   }
 }
 
-/** Adds `count` to a sequence number. The number after 2^31 - 1 is 0. */
+/** Adds `count` to a sequence number. Sequence numbers wrap from 2^31 - 1 to 0. */
 export function nextSequence(sequence: number, count: number): number {
   return (sequence + count) % 0x8000_0000
 }

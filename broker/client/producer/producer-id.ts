@@ -91,7 +91,7 @@ export class ProducerId implements ProducerIdSource {
       () => ({ transactionalId: null, transactionTimeoutMs: UNUSED_TRANSACTION_TIMEOUT_MS }),
       { broker: 'any', scope: this.#core.scope({}, this.#core.requestTimeoutMs) },
     )
-    // Kafka also gives a producer id to every user that may write to a topic (KIP-679).
+    // Write permission on any topic is enough to get a producer id (KIP-679), so the message names both permissions.
     if (errorOf(response.errorCode)?.errorName === 'CLUSTER_AUTHORIZATION_FAILED')
       throw new KafkaError(
         'CLUSTER_AUTHORIZATION_FAILED',

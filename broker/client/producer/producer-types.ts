@@ -9,8 +9,8 @@ export interface ProducerOptions {
   /** Required acknowledgements: -1 all in-sync replicas (default), 1 the leader, 0 no response. */
   readonly acks?: -1 | 0 | 1
   /**
-   * Brokers detect duplicate batches, so retries keep the order and create no duplicates. Requires acks -1. Default:
-   * true with acks -1.
+   * If true, brokers detect duplicate batches, so retries keep the order and create no duplicates. Requires acks -1.
+   * Default: true with acks -1.
    */
   readonly isIdempotent?: boolean
   readonly compression?: CompressionName
@@ -25,8 +25,8 @@ export interface ProducerOptions {
 }
 
 /**
- * A record to send. If `partition` is not set, the key determines the partition. Records without a key use one
- * partition per batch.
+ * A record to send. If `partition` is not set, the key determines the partition. Records without a key use the sticky
+ * partitioner.
  */
 export interface ProducerRecord {
   readonly topic: string
@@ -88,7 +88,7 @@ export interface TransactionalGroup {
 }
 
 /**
- * Sends records and committed offsets atomically. After a failed `send` or `sendOffsets`, the transaction can
+ * Writes records and commits consumer offsets atomically. After a failed `send` or `sendOffsets`, the transaction can
  * only be aborted. After PRODUCER_FENCED, the producer can only be closed.
  */
 export interface TransactionalProducer {
@@ -102,7 +102,7 @@ export interface TransactionalProducer {
   begin(options?: CallOptions): Promise<void>
   /** Like `Producer.send`. Consumers with `read_committed` see the record after `commit` has resolved. */
   send(record: ProducerRecord, options?: CallOptions): Promise<SentRecord>
-  /** Commits offsets of a group with the transaction. */
+  /** Commits the offsets of a group as part of the transaction. */
   sendOffsets(
     offsets: readonly OffsetToCommit[],
     group: TransactionalGroup,

@@ -160,7 +160,7 @@ describe('a producer', () => {
     await client.close()
   })
 
-  it('repeats a batch with the same sequence number after a connection error', async () => {
+  it('retries a batch with the same sequence number after a connection error', async () => {
     const fake = leader((_batch, attempt) => (attempt === 1 ? CLOSE_CONNECTION : null))
     const { producer, client, runWithClock } = producerOn(fake)
     await runWithClock(producer.send(record('a')))
@@ -201,7 +201,7 @@ describe('a producer', () => {
     await client.close()
   })
 
-  it('does not send a batch again with a new producer id if the broker may have written the batch', async () => {
+  it('does not resend a batch with an unknown outcome under a new producer id', async () => {
     const fake = leader((_batch, attempt) => {
       if (attempt === 2) return CLOSE_CONNECTION
       return attempt === 3 ? 'UNKNOWN_PRODUCER_ID' : null
@@ -340,7 +340,7 @@ describe('a producer', () => {
     await client.close()
   })
 
-  it('rejects a topic and a partition that do not exist', async () => {
+  it('rejects records for an unknown topic or partition', async () => {
     const fake = leader()
     const { producer, client, runWithClock } = producerOn(fake)
     const outcomes = await runWithClock(

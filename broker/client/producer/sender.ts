@@ -71,7 +71,7 @@ export class Sender {
   #nextRefreshMs: number
   /** Earliest time of the next metadata request for partitions without a leader. */
   #refreshNotBeforeMs = 0
-  readonly #onAllowed = () => this.wake()
+  readonly #onPartitionReady = () => this.wake()
 
   constructor(core: ClientCore, options: SenderOptions) {
     this.#core = core
@@ -80,7 +80,7 @@ export class Sender {
     this.#nextRefreshMs = core.runtime.clock.monotonicMs() + METADATA_MAX_AGE_MS
   }
 
-  /** Schedules a pass. */
+  /** Schedules a check for batches that are ready to send. */
   wake(): void {
     if (this.#isWoken || this.#isStopped) return
     this.#isWoken = true
@@ -113,7 +113,7 @@ export class Sender {
     while (canSend) {
       const plan = this.#plan(nowMs)
       wakeAtMs = Math.min(wakeAtMs, plan.wakeAtMs)
-      for (const [leader, shipments] of plan.byLeader) this.#sendBatches(leader, shipments)
+      for (const [leader, batchesByLeader] of plan.byLeader) this.#sendBatches(leader, batchesByLeader)
       if (plan.byLeader.size === 0) break
     }
     wakeAtMs = Math.min(wakeAtMs, this.#nextExpiryMs())
@@ -141,12 +141,12 @@ export class Sender {
     }
     if (needsMetadata) this.#nextRefreshMs = Math.min(this.#nextRefreshMs, this.#refreshNotBeforeMs)
     wakeAtMs = Math.min(wakeAtMs, this.#refreshMetadata(nowMs))
-    const shipments = new Map<number, BatchToSend[]>()
+    const batchesByLeader = new Map<number, BatchToSend[]>()
     for (const [leader, queues] of byLeader) {
       if ((this.#inFlight.get(leader) ?? 0) < MAX_IN_FLIGHT_PER_BROKER)
-        shipments.set(leader, this.#takeBatches(queues))
+        batchesByLeader.set(leader, this.#takeBatches(queues))
     }
-    return { byLeader: shipments, wakeAtMs }
+    return { byLeader: batchesByLeader, wakeAtMs }
   }
 
   #canSend(queue: PartitionQueue): boolean {
@@ -154,7 +154,7 @@ export class Sender {
     const { identity } = this.#options
     const isOrdered = identity !== null && queue.hasAcknowledged
     if (queue.batchesInFlight.length >= (isOrdered ? MAX_IN_FLIGHT_PER_BROKER : 1)) return false
-    return identity === null || identity.canSendTo(queue, this.#onAllowed)
+    return identity === null || identity.canSendTo(queue, this.#onPartitionReady)
   }
 
   #dueMs(queue: PartitionQueue): number {
@@ -167,29 +167,29 @@ export class Sender {
   /** Takes one batch from each queue, up to the size of a request. */
   #takeBatches(queues: readonly PartitionQueue[]): BatchToSend[] {
     const identity = this.#options.identity?.current ?? null
-    const shipments: BatchToSend[] = []
+    const batchesByLeader: BatchToSend[] = []
     let sizeBytes = 0
     for (const queue of queues) {
       sizeBytes += queue.waitingBatches[0]?.sizeBytes ?? 0
-      if (shipments.length > 0 && sizeBytes > MAX_REQUEST_BYTES) break
+      if (batchesByLeader.length > 0 && sizeBytes > MAX_REQUEST_BYTES) break
       const batch = queue.take(identity)
       batch.notifyWriteState(true)
-      shipments.push({ queue, batch })
+      batchesByLeader.push({ queue, batch })
     }
-    return shipments
+    return batchesByLeader
   }
 
-  #sendBatches(leader: number, shipments: readonly BatchToSend[]): void {
+  #sendBatches(leader: number, batchesByLeader: readonly BatchToSend[]): void {
     this.#inFlight.set(leader, (this.#inFlight.get(leader) ?? 0) + 1)
-    void this.#send(leader, shipments)
+    void this.#send(leader, batchesByLeader)
       .catch((error: unknown) => {
         const failure = error instanceof Error ? error : new KafkaError('UNKNOWN_SERVER_ERROR')
-        return new Map(shipments.map(({ batch }) => [batch, failure]))
+        return new Map(batchesByLeader.map(({ batch }) => [batch, failure]))
       })
       .then((outcomes: ReadonlyMap<ProducerBatch, ProduceOutcome | Error>) => {
         this.#inFlight.set(leader, (this.#inFlight.get(leader) ?? 1) - 1)
         if (this.#isStopped) return
-        for (const { queue, batch } of shipments) {
+        for (const { queue, batch } of batchesByLeader) {
           const missingResult = new KafkaError(
             'UNKNOWN_SERVER_ERROR',
             "The broker's response has no result for a partition",
@@ -202,12 +202,12 @@ export class Sender {
 
   async #send(
     leader: number,
-    shipments: readonly BatchToSend[],
+    batchesByLeader: readonly BatchToSend[],
   ): Promise<ReadonlyMap<ProducerBatch, ProduceOutcome | Error>> {
     const { acks, compression } = this.#options
     const scope = this.#core.scope({}, this.#core.requestTimeoutMs * 2)
     const ids = new Map(
-      shipments.map(({ queue }) => [queue.topic, this.#core.peekTopic(queue.topic)?.topicId ?? null]),
+      batchesByLeader.map(({ queue }) => [queue.topic, this.#core.peekTopic(queue.topic)?.topicId ?? null]),
     )
     const hasAllIds = [...ids.values()].every((id) => id !== null)
     const maxVersion = Math.min(
@@ -216,7 +216,7 @@ export class Sender {
     )
     const options = { broker: leader, scope, connectionName: this.#connectionName, maxVersion }
     const transactionalId = this.#options.identity?.transactionalId ?? null
-    const items = shipments.map(({ batch }) => ({ topic: batch.topic, batch }))
+    const items = batchesByLeader.map(({ batch }) => ({ topic: batch.topic, batch }))
     const createRequest = (version: number) => ({
       transactionalId,
       acks,
@@ -233,12 +233,12 @@ export class Sender {
       const { connection, versions } = await this.#core.open(leader, this.#connectionName, scope)
       const version = versions.pick(produce, maxVersion)
       connection.sendOneWay(produce, createRequest(version), version)
-      return new Map(shipments.map(({ batch }) => [batch, { baseOffset: -1, logAppendTimeMs: -1 }]))
+      return new Map(batchesByLeader.map(({ batch }) => [batch, { baseOffset: -1, logAppendTimeMs: -1 }]))
     }
     const response = await this.#core.request(produce, createRequest, options)
     return outcomesOf(
       response,
-      shipments.map(({ batch }) => batch),
+      batchesByLeader.map(({ batch }) => batch),
       ids,
     )
   }
@@ -278,10 +278,10 @@ export class Sender {
             isKafkaError(outcome, LEADERSHIP_ERRORS) ? MAX_LEADER_PAUSE_MS : Number.POSITIVE_INFINITY,
           )
         batch.attempts += 1
-        queue.returnForRetry(batch)
+        queue.requeueForRetry(batch)
         break
       case 'split':
-        queue.returnForRetry(batch, batch.split())
+        queue.requeueForRetry(batch, batch.split())
         break
       case 'fail':
         queue.finish(batch)
@@ -296,8 +296,8 @@ export class Sender {
   }
 
   /**
-   * Removes cancelled batches from the queues, and single cancelled records from batches without a sequence
-   * number. Batches in flight are checked when they return.
+   * Removes batches whose records were all cancelled. If a batch has no sequence number yet, also removes its
+   * individual cancelled records. In-flight batches are checked when their response arrives.
    */
   #removeAbandoned(): void {
     this.#hasCancelled = false

@@ -30,7 +30,7 @@ import type { TransactionalGroup } from './producer-types.ts'
  * automatically and increase the epoch after each transaction.
  */
 const TRANSACTION_V2 = 2
-/** The last request versions that use version 1 of the transaction protocol. */
+/** The highest API versions to use when `transaction.version` is below 2. */
 const LAST_PROTOCOL_1_VERSIONS = { produce: 11, addPartitions: 3, endTxn: 4, txnOffsetCommit: 4 } as const
 
 /** Errors after which this producer can no longer use the transactional id. */
@@ -77,12 +77,12 @@ export class TransactionSession implements ProducerIdSource {
     return this.#isOpen
   }
 
-  /** The error of the transaction. If it is not null, the transaction can only be aborted. */
+  /** An abortable error, or null. After such an error, the transaction can only be aborted. */
   get failure(): KafkaError | null {
     return this.#failure
   }
 
-  /** The error of the producer. If it is not null, the producer can only be closed. */
+  /** A fatal error, or null. After such an error, the producer can only be closed. */
   get fatalError(): KafkaError | null {
     return this.#fatalError
   }
@@ -206,8 +206,8 @@ export class TransactionSession implements ProducerIdSource {
   }
 
   /**
-   * Ends the transaction. No batch may be in flight. Returns true if sequence numbers restart. Rejects with
-   * KafkaError; after a temporary error the same call can be repeated.
+   * Ends the transaction. Call it only when no batch is in flight. Returns true if sequence numbers restart. Rejects
+   * with KafkaError; after a temporary error the call can be retried.
    */
   async end(isCommit: boolean, scope: CallScope): Promise<boolean> {
     assert(this.#isOpen, 'a transaction is open')
@@ -224,7 +224,7 @@ export class TransactionSession implements ProducerIdSource {
     }
     this.#isOpen = false
     this.#failure = null
-    // A batch may still be in flight, so the next transaction needs a new epoch.
+    // A failed batch could still reach the broker, so bump the epoch before the next transaction.
     if (hadFailed && !hasNewEpoch) this.#needsInit = true
     return hasNewEpoch
   }
@@ -278,7 +278,7 @@ export class TransactionSession implements ProducerIdSource {
 
   #startAdding(onChange: () => void): void {
     this.#isAdding = true
-    this.#add()
+    this.#addPartitions()
       .catch((error: unknown) => this.#recordFailure(error))
       .finally(() => {
         this.#isAdding = false
@@ -286,8 +286,10 @@ export class TransactionSession implements ProducerIdSource {
       })
   }
 
-  /** In version 1 of the protocol, the producer must add a partition to the transaction before it sends a batch. */
-  async #add(): Promise<void> {
+  /**
+   * With `transaction.version` below 2, the producer must add a partition to the transaction before it sends a batch.
+   */
+  async #addPartitions(): Promise<void> {
     const scope = this.#core.scope()
     while (this.#partitionsToAdd.size > 0) {
       const partitions = this.#partitionsToAdd

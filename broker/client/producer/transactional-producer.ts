@@ -1,5 +1,5 @@
 /**
- * A producer that sends records and committed offsets atomically. It uses a `KafkaProducer` to send records,
+ * A producer that writes records and commits consumer offsets atomically. It uses a `KafkaProducer` to send records,
  * and a `TransactionSession` to communicate with the coordinator. It rejects calls in the wrong order.
  */
 import { assert } from '../../base/assert.ts'
@@ -21,15 +21,15 @@ import { TransactionSession } from './transaction-session.ts'
 /** Default time after which the coordinator aborts a transaction, as in Kafka. */
 const DEFAULT_TRANSACTION_TIMEOUT_MS = 60_000
 
-/** Default time limit for ending a transaction. */
-const DEFAULT_END_TIMEOUT_MS = 60_000
+/** Default timeout of `init`, `begin`, `commit` and `abort`. */
+const DEFAULT_OPERATION_TIMEOUT_MS = 60_000
 
 /** The implementation of `TransactionalProducer`. */
 export class KafkaTransactionalProducer implements TransactionalProducer {
   readonly #core: ClientCore
   readonly #session: TransactionSession
   readonly #producer: KafkaProducer
-  /** The operation that ends the transaction, or null. It is still set while the result of a commit is unknown. */
+  /** The operation that ends the transaction, or null. It stays set while the result of a commit is unknown. */
   #pendingEnd: 'commit' | 'abort' | null = null
   #isBusy = false
 
@@ -46,13 +46,13 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
   }
 
   init(options: CallOptions = {}): Promise<void> {
-    return this.#exclusive(() => this.#init(this.#core.scope(options, DEFAULT_END_TIMEOUT_MS)))
+    return this.#exclusive(() => this.#init(this.#core.scope(options, DEFAULT_OPERATION_TIMEOUT_MS)))
   }
 
   begin(options: CallOptions = {}): Promise<void> {
     return this.#exclusive(async () => {
       if (this.#session.isOpen) throw new KafkaError('INVALID_TXN_STATE', 'A transaction is already open')
-      const scope = this.#core.scope(options, DEFAULT_END_TIMEOUT_MS)
+      const scope = this.#core.scope(options, DEFAULT_OPERATION_TIMEOUT_MS)
       await this.#init(scope)
       await this.#session.begin(scope)
     })
@@ -61,10 +61,10 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
   send(record: ProducerRecord, options: CallOptions = {}): Promise<SentRecord> {
     const stateError = this.#stateError()
     if (stateError !== null) return Promise.reject(stateError)
-    const { signal, ...bounds } = options
+    const { signal, ...sendOptions } = options
     if (signal?.aborted) return Promise.reject(signal.reason)
     // An accepted record is part of the transaction. If the caller cancels it, the whole transaction fails.
-    const result = this.#producer.send(record, bounds).catch((error: unknown) => {
+    const result = this.#producer.send(record, sendOptions).catch((error: unknown) => {
       this.#session.fail(asKafkaError(error))
       this.#producer.sendDueBatches()
       throw error
@@ -97,7 +97,7 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
     return this.#exclusive(async () => {
       const stateError = this.#stateError('commit')
       if (stateError !== null) throw stateError
-      const scope = this.#core.scope(options, DEFAULT_END_TIMEOUT_MS)
+      const scope = this.#core.scope(options, DEFAULT_OPERATION_TIMEOUT_MS)
       await scope.race(this.#producer.flush(), 'Sending the records of the transaction')
       if (this.#session.failure !== null) throw this.#session.failure
       await this.#end('commit', options)
@@ -107,7 +107,10 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
   abort(options: CallOptions = {}): Promise<void> {
     return this.#exclusive(async () => {
       if (this.#pendingEnd === 'commit' && this.#session.isOpen) {
-        throw new KafkaError('INVALID_TXN_STATE', 'The transaction may be committed: call commit again')
+        throw new KafkaError(
+          'INVALID_TXN_STATE',
+          'The transaction might already be committed: retry the commit',
+        )
       }
       if (!this.#session.isOpen) throw new KafkaError('INVALID_TXN_STATE', 'No transaction is open')
       this.#session.fail(new KafkaError('TRANSACTION_ABORTABLE', 'The transaction was aborted'))
@@ -135,7 +138,7 @@ export class KafkaTransactionalProducer implements TransactionalProducer {
 
   async #end(kind: 'commit' | 'abort', options: CallOptions): Promise<void> {
     this.#pendingEnd = kind
-    const scope = this.#core.scope(options, DEFAULT_END_TIMEOUT_MS)
+    const scope = this.#core.scope(options, DEFAULT_OPERATION_TIMEOUT_MS)
     const restartsSequences = await this.#session.end(kind === 'commit', scope)
     this.#pendingEnd = null
     if (restartsSequences) this.#producer.restartSequences()

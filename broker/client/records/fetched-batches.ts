@@ -1,7 +1,7 @@
 /**
- * The record batches that one fetch returned for one partition. A batch is decoded when it is read. Readers do not
- * receive control records, records before the requested offset and, with `readCommitted`, records of aborted
- * transactions.
+ * The record batches that one fetch returned for one partition. A batch is decoded when it is read. Control records and
+ * records before the requested offset are skipped. With `readCommitted`, records of aborted transactions are also
+ * skipped.
  */
 import { AbortedTransactionFilter } from '../../wire/aborted-transactions.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
@@ -11,9 +11,9 @@ import { BatchRecords } from '../../wire/record-batch-records.ts'
 import type { FetchedPartition, Isolation } from '../client-types.ts'
 
 /**
- * Receives a record and its batch. Returns false to stop after this record, and `again` to stop before it: the next
- * `read` then starts with the same record. The record view is reused between calls. `isAborted` is true only if
- * `marksAborted` is set.
+ * Receives a record and its batch. Return false to stop after this record. Return the string 'again' to stop without
+ * consuming it: the next `read` then starts with the same record. The record view is reused between calls. `isAborted`
+ * is true only if `flagsAborted` is set.
  */
 export type RecordVisitor = (record: RecordView, batch: BatchHeader, isAborted: boolean) => boolean | 'again'
 
@@ -46,19 +46,19 @@ export class FetchedBatches {
   readonly #records: Buffer
   readonly #batches: readonly BatchHeader[]
   readonly #abortedTransactions: AbortedTransactionFilter | null
-  readonly #marksAborted: boolean
+  readonly #flagsAborted: boolean
   #nextBatchIndex = 0
   #openBatch: OpenBatch | null = null
   #nextOffset: number
 
-  /** @throws KafkaError CORRUPT_MESSAGE, UNSUPPORTED_FOR_MESSAGE_FORMAT if the end of a batch is unknown. */
+  /** @throws KafkaError CORRUPT_MESSAGE, UNSUPPORTED_FOR_MESSAGE_FORMAT if a batch header is invalid. */
   constructor(
     partition: FetchedPartition,
     options: {
       readonly offset: number
       readonly isolation: Isolation
       /** If true, `readCommitted` also returns aborted records, flagged with `isAborted`. */
-      readonly marksAborted?: boolean
+      readonly flagsAborted?: boolean
     },
   ) {
     this.#records = partition.records
@@ -67,7 +67,7 @@ export class FetchedBatches {
       options.isolation === 'readCommitted'
         ? new AbortedTransactionFilter(partition.abortedTransactions)
         : null
-    this.#marksAborted = options.marksAborted ?? false
+    this.#flagsAborted = options.flagsAborted ?? false
     this.#nextOffset = options.offset
     const last = this.#batches.at(-1)
     this.sizeBytes = last === undefined ? 0 : last.position + last.sizeBytes
@@ -157,7 +157,7 @@ export class FetchedBatches {
         throw new KafkaError('CORRUPT_MESSAGE', 'the checksum of the batch does not match')
       }
       const isAborted = this.#abortedTransactions?.isAborted(this.#records, batch) ?? false
-      if ((!isAborted || this.#marksAborted) && !batch.isControl && batch.lastOffset >= this.#nextOffset) {
+      if ((!isAborted || this.#flagsAborted) && !batch.isControl && batch.lastOffset >= this.#nextOffset) {
         const records = new BatchRecords(this.#records, batch)
         this.#nextBatchIndex += 1
         return { batch, records, isAborted, decodedEndOffset: batch.baseOffset, repeatsRecord: false }
@@ -167,7 +167,7 @@ export class FetchedBatches {
     }
   }
 
-  /** Continues after the last offset of the batch, because compaction may have removed its last records. */
+  /** Advances to `lastOffset + 1`. After compaction, this can be higher than the offset after the last record. */
   #finishBatch(batch: BatchHeader): void {
     this.#openBatch = null
     this.#nextOffset = Math.max(this.#nextOffset, batch.lastOffset + 1)

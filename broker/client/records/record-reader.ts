@@ -2,7 +2,7 @@
  * Reads records of partitions from their leaders. The consumer, the message browser and the inspector use this class.
  *
  * There is at most one fetch per leader in flight. After an election, the reader continues at the new leader. If a
- * topic is deleted and re-created, the reader does not continue in the new topic. It retries after failures. The caller
+ * topic is deleted and re-created, the reader does not continue in the new topic. It retries failed fetches. The caller
  * must call `advance` after each `onChange`, to send the fetches that are due.
  */
 import type { CancelTimer, Clock } from '../../base/clock.ts'
@@ -40,7 +40,7 @@ const MAX_TRUNCATED_PARTITION_BYTES = 64 * MIB
 const MAX_PARTITIONS_PER_FETCH = 256
 const MIN_FETCH_BYTES = 1
 
-/** Pause after moving to the nearest offset of the log. It prevents a busy loop while the log is being truncated. */
+/** Pause after an offset reset. It prevents a busy loop while the log is being truncated. */
 const OUT_OF_RANGE_PAUSE_MS = 20
 
 /** Pause after a throttled fetch. The broker delays the next fetch for the rest of the throttle time. */
@@ -71,10 +71,10 @@ export interface RecordReaderOptions {
   readonly runtime: { readonly clock: Clock; readonly random: Random }
   readonly isolation: Isolation
   /**
-   * With `readUncommitted`, marks the records of aborted transactions. Brokers list these transactions only for
+   * With `readUncommitted`, flags the records of aborted transactions. Brokers list these transactions only for
    * `readCommitted`, so the reader uses `readCommitted` up to the last stable offset.
    */
-  readonly marksAborted?: boolean
+  readonly flagsAborted?: boolean
   /** Maximum time that the leader waits for records. */
   readonly maxWaitMs: number
   /** Timeout for one fetch, including `maxWaitMs`. */
@@ -86,9 +86,12 @@ export interface RecordReaderOptions {
    * `continue` at the nearest offset, or `report` the failure OFFSET_OUT_OF_RANGE to the listener.
    */
   readonly outOfRange: 'continue' | 'report'
-  /** Records have arrived, or a fetch is due. Call `advance`, then read. */
+  /** Called when records have arrived or a fetch is due. The listener must call `advance`, and then read. */
   readonly onChange: () => void
-  /** A fetch has failed. The reader retries after a pause. The listener can seek, pause or remove the partition. */
+  /**
+   * Called when a fetch has failed. The reader retries after a pause. The listener can seek, pause or remove the
+   * partition.
+   */
   readonly onFailure: (partition: PartitionReader, failure: ReadFailure) => void
   /**
    * Interval of metadata requests that find new partitions and recreated topics. By default, the reader
@@ -188,7 +191,10 @@ export class RecordReader {
     this.#rotationCount += 1
   }
 
-  /** Starts with a different partition each time, because a full response omits the last partitions. */
+  /**
+   * Starts with a different partition each time, because the broker omits the last partitions when a response reaches
+   * its size limit.
+   */
   #rotate(partitions: readonly PartitionReader[]): readonly PartitionReader[] {
     const start = (this.#rotationCount * MAX_PARTITIONS_PER_FETCH) % partitions.length
     const rotatedPartitions = [...partitions.slice(start), ...partitions.slice(0, start)]
@@ -201,8 +207,8 @@ export class RecordReader {
   }
 
   #isolationOf({ isBeyondStableOffset }: PartitionReader): Isolation {
-    const { isolation, marksAborted } = this.#options
-    return marksAborted === true && !isBeyondStableOffset ? 'readCommitted' : isolation
+    const { isolation, flagsAborted } = this.#options
+    return flagsAborted === true && !isBeyondStableOffset ? 'readCommitted' : isolation
   }
 
   /** Returns null if the leader is unknown. */
@@ -347,11 +353,11 @@ export class RecordReader {
     partition.logEndOffset = this.#readableEndOffset(response)
     try {
       const isolation = this.#isolationOf(partition)
-      const { marksAborted = false } = this.#options
-      const batches = new FetchedBatches(response, { offset, isolation, marksAborted })
+      const { flagsAborted = false } = this.#options
+      const batches = new FetchedBatches(response, { offset, isolation, flagsAborted })
       partition.failingSinceMs = null
       if (response.records.length === 0) {
-        partition.isBeyondStableOffset = marksAborted && response.highWatermark > offset
+        partition.isBeyondStableOffset = flagsAborted && response.highWatermark > offset
         return
       }
       if (!batches.isIncomplete) {

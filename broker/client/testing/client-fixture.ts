@@ -9,7 +9,7 @@ import { errorCode } from '../../wire/kafka-error.ts'
 import type { KafkaClientOptions } from '../client-types.ts'
 import { KafkaClient } from '../kafka-client.ts'
 
-/** The versions of Kafka 2.1 for the requests of this client. */
+/** The API versions that Kafka 2.1 supports. */
 export const KAFKA_2_1: ServedRanges = {
   Produce: [0, 7],
   Fetch: [0, 10],

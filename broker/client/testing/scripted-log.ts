@@ -1,4 +1,4 @@
-/** Scripts a broker with a log and a consumer group. */
+/** Adds a log and a consumer group to a fake broker. */
 import { delay, type ManualClock } from '../../base/clock.ts'
 import type { FakeBroker } from '../../testing/fake-broker.ts'
 import { encodeConsumerAssignment } from '../../wire/consumer-protocol.ts'
@@ -70,8 +70,7 @@ export function serveLog(broker: FakeBroker, log: ScriptedOffsets, clock: Manual
 }
 
 /**
- * Adds a coordinator for a group with one member. `next` contains an error that the coordinator returns once,
- * and the name of its API.
+ * Adds a coordinator for a group with one member. Set `next` to make the next request of one API fail with an error.
  */
 export function serveGroup(broker: FakeBroker, partitions: readonly number[]) {
   const state = {

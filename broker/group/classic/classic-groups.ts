@@ -1,6 +1,6 @@
 /**
- * The classic groups of one shard. As in Kafka, committed offsets whose group does not exist belong to an
- * empty classic group.
+ * The classic groups of one shard. As in Kafka, a group id that has only committed offsets counts as an empty classic
+ * group (a simple group).
  *
  * Invariants: every stored group is in memory; a removed group is Dead.
  */
@@ -80,7 +80,7 @@ export class ClassicGroups implements GroupsOfType {
     return group
   }
 
-  /** Removes an empty group that has no pending members and is not stored. */
+  /** Removes an empty group that has no pending members and was never persisted. */
   removeIfUnused(group: ClassicGroup): void {
     if (this.#groupsInMemory.get(group.groupId) !== group || group.state !== 'Empty') return
     if (group.pendingMembers.size > 0 || this.#state.groups.has(group.groupId)) return
@@ -99,7 +99,10 @@ export class ClassicGroups implements GroupsOfType {
     group.transitionTo('Dead', this.#nowMs)
   }
 
-  /** Adds a stored group that was converted from another group type. If `reason` is set, the group rebalances. */
+  /**
+   * Adds a group after its conversion from another group type was persisted. If `rebalanceReason` is set, the group
+   * rebalances.
+   */
   addConverted(group: ClassicGroup, rebalanceReason: string | null): void {
     assert(!this.#groupsInMemory.has(group.groupId), 'a group has one type at a time')
     this.#groupsInMemory.set(group.groupId, group)
@@ -155,7 +158,7 @@ export class ClassicGroups implements GroupsOfType {
     this.membership.checkCommit(this.#requireGroup(groupId), committer)
   }
 
-  /** Any client may read committed offsets. */
+  /** OffsetFetch needs no membership in a classic group. */
   checkFetch(): void {}
 
   /** Source: KIP-211, ClassicGroup.offsetExpirationCondition. */

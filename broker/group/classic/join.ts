@@ -30,9 +30,9 @@ export interface JoiningClient {
   /** Aborts when the client disconnects. */
   readonly closed: AbortSignal
   /**
-   * True if a new dynamic member must repeat its request with the member id from the response (v4 and later).
+   * True if a new dynamic member gets MEMBER_ID_REQUIRED and must rejoin with the id from that response (v4 and later).
    */
-  readonly mustKnowMemberId: boolean
+  readonly requiresKnownMemberId: boolean
   /** True if the response can ask the leader to keep the current assignment (v9 and later). */
   readonly canSkipAssignment: boolean
 }
@@ -104,7 +104,7 @@ export class JoinRequests {
     const { groupInstanceId } = request
     const memberId = this.#context.newMemberId(groupInstanceId ?? client.clientId)
     if (groupInstanceId === null) {
-      if (!client.mustKnowMemberId) return this.#addMember(join, memberId)
+      if (!client.requiresKnownMemberId) return this.#addMember(join, memberId)
       if (group.pendingMembers.size >= MAX_PENDING_MEMBERS) return joinError('GROUP_MAX_SIZE_REACHED')
       this.#rebalancer.addPendingMember(group, memberId, request.sessionTimeoutMs)
       return joinError('MEMBER_ID_REQUIRED', memberId)
@@ -224,14 +224,14 @@ export class JoinRequests {
     }
     const response = joinResponse(group, member)
     if (!group.isLeader(member.memberId)) return response
-    // Without `skipAssignment`, the response must name the old leader. Otherwise, the member would send a new
-    // assignment.
+    // Without `skipAssignment`, the response names the old member id as the leader, so that this member does not
+    // compute a new assignment.
     if (!client.canSkipAssignment) return { ...response, leader: formerLeader, members: [] }
     return { ...response, skipAssignment: true }
   }
 
   #awaitRebalance(group: ClassicGroup, member: ClassicMember, client: JoiningClient): Promise<JoinResponse> {
-    // The client has repeated its JoinGroup request. Only the new request waits.
+    // If the client has retried JoinGroup, complete the earlier request, so that only the retry waits.
     member.completeJoin(joinError('REBALANCE_IN_PROGRESS', member.memberId))
     const pendingResponse = new PendingResponse<JoinResponse>({
       closed: client.closed,
@@ -254,7 +254,7 @@ export class JoinRequests {
       case 'Dead':
         return true
       case 'PreparingRebalance':
-        // Counts only members that have rejoined. The other members may have failed.
+        // Counts only members that have rejoined. The others might have crashed, and must not keep new members out.
         return member?.isAwaitingJoin === true || group.awaitingJoinCount < maxSize
       case 'CompletingRebalance':
       case 'Stable':
@@ -270,8 +270,8 @@ function hasMetadataRoom(
   member: ClassicMember | undefined,
   config: MemberConfig,
 ): boolean {
-  const othersBytes = group.metadataBytes - (member?.metadataBytes ?? 0)
-  return othersBytes + metadataBytesOf(config.protocols) <= MAX_GROUP_METADATA_BYTES
+  const otherMembersBytes = group.metadataBytes - (member?.metadataBytes ?? 0)
+  return otherMembersBytes + metadataBytesOf(config.protocols) <= MAX_GROUP_METADATA_BYTES
 }
 
 /** Copies the metadata, because the connection reuses the request buffer. */

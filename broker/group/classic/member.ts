@@ -7,8 +7,7 @@ import type { ErrorName } from '../../wire/schema/errors.ts'
 import type { PendingResponse } from './pending-response.ts'
 
 /**
- * The member id in a JoinGroup request of a new member, and in a LeaveGroup request that contains only the
- * instance id.
+ * The empty member id. New members send it in JoinGroup, and tools send it in LeaveGroup together with an instance id.
  */
 export const UNKNOWN_MEMBER = ''
 

@@ -90,7 +90,7 @@ export class Membership {
   }
 
   /**
-   * Checks that the client may commit offsets now, and renews the member's session.
+   * Checks that the client is allowed to commit offsets now, and renews the member's session.
    * @throws KafkaError UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID, ILLEGAL_GENERATION, REBALANCE_IN_PROGRESS.
    */
   checkCommit(group: ClassicGroup, committer: Committer): void {
@@ -148,7 +148,7 @@ export class Membership {
   }
 
   #awaitAssignment(group: ClassicGroup, member: ClassicMember, closed: AbortSignal): Promise<SyncResponse> {
-    // The client has repeated its SyncGroup request. Only the new request waits.
+    // If the client has retried SyncGroup, complete the earlier request, so that only the retry waits.
     member.completeSync(syncError('REBALANCE_IN_PROGRESS'))
     const pendingResponse = new PendingResponse<SyncResponse>({
       closed,

@@ -180,7 +180,7 @@ export class Rebalancer {
       if (group.state !== 'CompletingRebalance' && group.state !== 'Stable') return
       for (const memberId of group.pendingSync) {
         const member = group.members.get(memberId)
-        assert(member !== undefined, 'a client that must sync is a member')
+        assert(member !== undefined, 'every id in pendingSync belongs to a member')
         group.remove(member)
       }
       this.afterRemoval(group, 'members did not sync in time')
@@ -198,8 +198,8 @@ export class Rebalancer {
   }
 
   /**
-   * If the append fails, the group is empty in memory only. After a restart, the sessions of the members
-   * expire again.
+   * If the append fails, the group is empty in memory only. After a restart, the old members are loaded and their
+   * sessions expire again.
    */
   #storeInBackground(group: ClassicGroup): void {
     this.#context.store(group, NO_ASSIGNMENTS).catch((error: unknown) => {

@@ -3,7 +3,8 @@
  * `rebalance.ts` decides when the state changes.
  *
  * Invariants: the generation never decreases; the leader and the owner of each instance id are members;
- * requests wait only in states in which they can complete. Source: Kafka's ClassicGroup.
+ * JoinGroup and SyncGroup requests are pending only during the matching phase of a rebalance. Source: Kafka's
+ * ClassicGroup.
  */
 import { assert } from '../../base/assert.ts'
 import type { CancelTimer } from '../../base/clock.ts'
@@ -32,7 +33,7 @@ export class ClassicGroup {
   readonly members = new Map<string, ClassicMember>()
   /** Member ids by instance id. */
   readonly staticMembers = new Map<string, string>()
-  /** Assigned member ids that no client has used yet, with their timeouts. */
+  /** Member ids that were returned with MEMBER_ID_REQUIRED and have not joined yet, with their timeouts. */
   readonly pendingMembers = new Map<string, CancelTimer>()
   /** Members of this generation that have not sent a SyncGroup request. */
   readonly pendingSync = new Set<string>()
@@ -174,7 +175,7 @@ export class ClassicGroup {
     return member
   }
 
-  /** True when all members support the protocol type and at least one of the protocols. */
+  /** True if the protocol type matches, and at least one of the protocols is supported by all members. */
   supports(protocolType: string, protocols: readonly MemberProtocol[]): boolean {
     if (this.members.size === 0) return protocolType !== '' && protocols.length > 0
     return (
@@ -279,7 +280,7 @@ export class ClassicGroup {
       votes.set(choice.name, (votes.get(choice.name) ?? 0) + 1)
     }
     const [winner] = [...votes].sort(([, left], [, right]) => right - left)
-    assert(winner !== undefined, 'a protocol is selected among members')
+    assert(winner !== undefined, 'a group that selects a protocol has members')
     return winner[0]
   }
 
@@ -320,7 +321,7 @@ export class ClassicGroup {
   }
 
   /**
-   * Updates `subscribedTopics`. If the metadata is malformed, it is null, and the group counts as subscribed
+   * Updates `subscribedTopics`. If the metadata is malformed, the field is null, and the group counts as subscribed
    * to all topics.
    */
   #readSubscriptions(): void {

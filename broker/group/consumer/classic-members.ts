@@ -47,7 +47,7 @@ export class ClassicMembers {
     this.#groups = groups
   }
 
-  /** Joins a member or updates it. A KafkaError becomes an error response. */
+  /** Adds or updates a member. A KafkaError becomes an error response. */
   async join(group: ConsumerGroup, request: JoinGroupRequest, client: JoiningClient): Promise<JoinResponse> {
     try {
       return await this.#join(group, request, client)
@@ -68,7 +68,7 @@ export class ClassicMembers {
     if (!supports(group, request)) {
       throw new KafkaError('INCONSISTENT_GROUP_PROTOCOL', `Member ${memberId}'s protocols are not supported.`)
     }
-    if (isUnknown && request.groupInstanceId === null && client.mustKnowMemberId) {
+    if (isUnknown && request.groupInstanceId === null && client.requiresKnownMemberId) {
       return joinError('MEMBER_ID_REQUIRED', memberId)
     }
     return this.#addOrUpdate(group, { request, client, memberId })
@@ -105,7 +105,7 @@ export class ClassicMembers {
     const mustJoin =
       member.memberEpoch < group.groupEpoch ||
       member.state === 'unrevoked' ||
-      (member.state === 'unreleased' && !isWaiting(group, member))
+      (member.state === 'unreleased' && !hasUnreleasedPartitions(group, member))
     if (!mustJoin) return
     this.#startJoinTimeout(group.groupId, member)
     throw new KafkaError('REBALANCE_IN_PROGRESS')
@@ -227,7 +227,7 @@ export class ClassicMembers {
 }
 
 /**
- * Returns the member of a request. The request may contain only the instance id. @throws KafkaError
+ * Finds the member by its member id or, if that is empty, by its instance id. @throws KafkaError
  * UNKNOWN_MEMBER_ID, FENCED_INSTANCE_ID.
  */
 function requireRequestedMember(group: ConsumerGroup, leavingMember: LeavingMember): ConsumerMember {
@@ -300,7 +300,7 @@ function supports(group: ConsumerGroup, { protocolType, protocols }: JoinGroupRe
 }
 
 /** True if another member still owns a partition from the member's target assignment. */
-function isWaiting(group: ConsumerGroup, member: ConsumerMember): boolean {
+function hasUnreleasedPartitions(group: ConsumerGroup, member: ConsumerMember): boolean {
   for (const [topicId, partitions] of group.target(member.memberId)) {
     for (const partition of partitions) {
       if (hasPartition(member.assignedPartitions, topicId, partition)) continue

@@ -9,7 +9,13 @@ import { assert, assertNever } from '../../base/assert.ts'
 import type { Uuid } from '../../wire/reader.ts'
 import { type Assignment, assignmentOf, NO_PARTITIONS } from '../modern/assignment.ts'
 import type { ConsumerRecord } from './consumer-records.ts'
-import { type ConsumerMember, emptyMember, ownedPartitions, withCurrent, withMetadata } from './member.ts'
+import {
+  type ConsumerMember,
+  emptyMember,
+  ownedPartitions,
+  withCurrentAssignment,
+  withMetadata,
+} from './member.ts'
 
 /** States of a consumer group, as Kafka spells them. */
 export type ConsumerGroupState = 'Empty' | 'Assigning' | 'Reconciling' | 'Stable'
@@ -17,7 +23,7 @@ export type ConsumerGroupState = 'Empty' | 'Assigning' | 'Reconciling' | 'Stable
 /** The topics that match a regular expression. */
 export interface ResolvedRegex {
   readonly topics: ReadonlySet<string>
-  /** Offset of the metadata log at the time of the lookup. */
+  /** The metadata log offset at which the expression was resolved. */
   readonly version: number
   readonly timestampMs: number
 }
@@ -70,7 +76,7 @@ export class ConsumerGroup {
     return this.#metadataHash
   }
 
-  /** The group epoch of the target assignment. */
+  /** The group epoch for which the target assignment was computed. */
   get targetEpoch(): number {
     return this.#targetEpoch
   }
@@ -150,7 +156,7 @@ export class ConsumerGroup {
     const member = this.#members.get(key.memberId)
     // The log has no other record of this member, for example after compaction.
     if (member === undefined && value === null) return
-    this.#putMember(withCurrent(member ?? emptyMember(key.memberId), value))
+    this.#putMember(withCurrentAssignment(member ?? emptyMember(key.memberId), value))
   }
 
   #replayRegex({ key, value }: Extract<ConsumerRecord, { readonly type: 'consumerRegex' }>): void {

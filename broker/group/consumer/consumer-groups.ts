@@ -35,7 +35,7 @@ const DEFAULT_ASSIGNOR = 'uniform'
 interface LiveState {
   /** Metadata offset of the last check of the group's topics, or -1 before the first check. */
   checkedOffset: number
-  /** Cancels the current lookup of regular expressions. */
+  /** Cancels the running resolution of regular expressions to topics. */
   cancelLookup: CancelTimer | null
   lastLookupMs: number
 }
@@ -75,7 +75,7 @@ export class ConsumerGroups implements GroupsOfType {
     return this.context.settings().consumer.assignors[0] ?? DEFAULT_ASSIGNOR
   }
 
-  /** Returns the input for a decision about the group. */
+  /** Returns the metadata image and the settings that `decideChange` needs. */
   changeContext(groupId: string): ChangeContext {
     const { image } = this.context
     const mustCheckTopics = this.#liveStates.get(groupId)?.checkedOffset !== image.lastOffset
@@ -127,7 +127,7 @@ export class ConsumerGroups implements GroupsOfType {
     return this.isEmpty(groupId)
   }
 
-  /** Allows every request, because the subscriptions of consumer groups are always known. */
+  /** Never rejects OffsetDelete, because the subscriptions of consumer groups are always known. */
   checkOffsetDelete(): void {}
 
   isSubscribedTo(groupId: string, topic: string): boolean {
@@ -137,12 +137,12 @@ export class ConsumerGroups implements GroupsOfType {
   checkCommit(groupId: string, committer: Committer): void {
     const group = this.#requireGroup(groupId)
     const { memberId, groupInstanceId, generationId, isTransactional } = committer
-    // The client is an admin client, or a consumer without a group subscription.
+    // The client is an admin client, or a consumer with manually assigned partitions.
     if (generationId < 0 && group.members.size === 0) return
     if (isTransactional && generationId === -1 && memberId === '' && groupInstanceId === null) return
     const member = group.members.get(memberId)
     if (member === undefined) throw new KafkaError('UNKNOWN_MEMBER_ID')
-    if (!isTransactional && member.classic === null && !committer.knowsGroupErrors) {
+    if (!isTransactional && member.classic === null && !committer.supportsGroupErrorCodes) {
       throw new KafkaError(
         'UNSUPPORTED_VERSION',
         'OffsetCommit version 9 or above must be used by members using the modern group protocol',

@@ -114,7 +114,7 @@ describe('records of consumer groups', () => {
     expect(roundTrip([record])).toEqual([record])
   })
 
-  it('omit the tagged field of the hash if the hash has the default value', () => {
+  it('omit the tagged metadataHash field if it has the default value', () => {
     const record: ConsumerRecord = {
       type: 'consumerGroup',
       key: { groupId: 'shop' },

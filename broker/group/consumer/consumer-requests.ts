@@ -128,7 +128,7 @@ export class ConsumerRequests {
     return { group: draft, records: [...tombstones, ...records], convertedGroup: classic }
   }
 
-  /** Removes the converted classic group from memory. The sessions of its members continue. */
+  /** Removes the converted classic group from memory. Its members keep their sessions in the consumer group. */
   #finishUpgrade(classic: ClassicGroup): void {
     const { groupId, members } = classic
     for (const { memberId, config } of members.values()) {

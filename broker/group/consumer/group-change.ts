@@ -51,7 +51,7 @@ export function decideChange(
   const { changedMember: after } = change
   const records: ConsumerRecord[] = []
   const topics = () =>
-    // The subscribers have not changed, so the cached value is valid.
+    // The cached subscriber counts are valid unless the subscription or the membership changes.
     change.hasSubscriptionChanged || !group.members.has(after.memberId)
       ? subscribersOf(membersAfter(group, after).values(), group.regexes).keys()
       : group.subscribers.keys()

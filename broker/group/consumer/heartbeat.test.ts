@@ -75,7 +75,7 @@ describe('a consumer group', () => {
       orders: [0, 1],
     })
     expect(await heartbeat(fixture, { memberId: 'b', memberEpoch: 2 })).toMatchObject({ orders: null })
-    // A member that does not report its partitions may still own all of them.
+    // If a member does not report its partitions, the coordinator assumes that it still owns all of them.
     expect(await heartbeat(fixture, { memberId: 'a', memberEpoch: 1 })).toMatchObject({ epoch: 1 })
     expect(
       await heartbeat(fixture, { memberId: 'a', memberEpoch: 1, ...withOwnedPartitions(0, 1, 2) }),
@@ -261,7 +261,7 @@ describe('topics of a consumer group', () => {
     )
   })
 
-  it('are not stored for a regular expression after the last member with this expression has left', async () => {
+  it('are not resolved for a regular expression whose last subscriber has left', async () => {
     const fixture = new GroupFixture()
     await heartbeat(fixture, { memberId: 'a', subscribedTopicNames: null, subscribedTopicRegex: 'or.*' })
     await heartbeat(fixture, { memberId: 'b' })
@@ -273,7 +273,7 @@ describe('topics of a consumer group', () => {
 })
 
 describe('static members of a consumer group', () => {
-  it('keep their partitions while they leave temporarily', async () => {
+  it('keep their partitions after they leave temporarily', async () => {
     const fixture = new GroupFixture()
     await heartbeat(fixture, { memberId: 'a', instanceId: 'till-1' })
     expect(await errorOfHeartbeat(fixture, { memberId: 'b', instanceId: 'till-1' })).toBe(
@@ -313,7 +313,7 @@ describe('committed offsets of a consumer group', () => {
     const fixture = new GroupFixture()
     await heartbeat(fixture, { memberId: 'a' })
     const commit = async (options: Parameters<GroupFixture['commit']>[0]) => {
-      const response = fixture.commit({ knowsGroupErrors: true, ...options })
+      const response = fixture.commit({ supportsGroupErrorCodes: true, ...options })
       await fixture.settle()
       return response.error ?? response.value?.[0]
     }
@@ -321,7 +321,7 @@ describe('committed offsets of a consumer group', () => {
     expect(await commit({ memberId: 'a', generationId: 2 })).toBe('STALE_MEMBER_EPOCH')
     expect(await commit({ memberId: 'x', generationId: 1 })).toBe('UNKNOWN_MEMBER_ID')
     expect(await commit({})).toBe('UNKNOWN_MEMBER_ID')
-    expect(await commit({ memberId: 'a', generationId: 1, knowsGroupErrors: false })).toBe(
+    expect(await commit({ memberId: 'a', generationId: 1, supportsGroupErrorCodes: false })).toBe(
       'UNSUPPORTED_VERSION',
     )
     const fetch = (memberId: string, memberEpoch: number) =>
@@ -340,7 +340,7 @@ describe('committed offsets of a consumer group', () => {
   it('cannot be deleted for subscribed topics, and are deleted with the group', async () => {
     const fixture = new GroupFixture()
     await heartbeat(fixture, { memberId: 'a' })
-    fixture.commit({ memberId: 'a', generationId: 1, knowsGroupErrors: true })
+    fixture.commit({ memberId: 'a', generationId: 1, supportsGroupErrorCodes: true })
     await fixture.settle()
     const offsets = [{ topic: 'orders', partition: 0 }]
     expect(await fixture.coordinator.deleteOffsets('shop', offsets)).toEqual(['GROUP_SUBSCRIBED_TO_TOPIC'])
@@ -355,10 +355,10 @@ describe('committed offsets of a consumer group', () => {
     expect(next.coordinator.listGroups()).toEqual([])
   })
 
-  it('expire, and the empty group is deleted with its last offset', async () => {
+  it('expire, and the empty group is deleted when its last offset expires', async () => {
     const fixture = new GroupFixture({ settings: { offsetsRetentionMs: 3_600_000 } })
     await heartbeat(fixture, { memberId: 'a' })
-    fixture.commit({ memberId: 'a', generationId: 1, knowsGroupErrors: true })
+    fixture.commit({ memberId: 'a', generationId: 1, supportsGroupErrorCodes: true })
     await heartbeat(fixture, { memberId: 'a', memberEpoch: -1 })
     await fixture.advance(2 * 3_600_000)
     expect(fixture.coordinator.listGroups()).toEqual([])

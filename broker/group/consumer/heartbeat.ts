@@ -70,7 +70,7 @@ export function checkHeartbeat(
   }
 }
 
-/** Limits the size of the stored names. */
+/** Limits the length of the ids and topic names in the request, because they are persisted. */
 function checkSizes(request: ConsumerGroupHeartbeatRequest): void {
   const names = request.subscribedTopicNames ?? []
   for (const name of [request.memberId, request.instanceId ?? '', request.rackId ?? '', ...names]) {
@@ -110,8 +110,8 @@ function checkJoin(request: ConsumerGroupHeartbeatRequest): void {
 }
 
 /**
- * Decides the response to a new or existing member. @throws KafkaError UNKNOWN_MEMBER_ID, FENCED_MEMBER_EPOCH,
- * UNRELEASED_INSTANCE_ID, FENCED_INSTANCE_ID, INVALID_REGULAR_EXPRESSION.
+ * Computes the records and the response for the heartbeat of a new or existing member. @throws KafkaError
+ * UNKNOWN_MEMBER_ID, FENCED_MEMBER_EPOCH, UNRELEASED_INSTANCE_ID, FENCED_INSTANCE_ID, INVALID_REGULAR_EXPRESSION.
  */
 export function decideHeartbeat(
   group: ConsumerGroup,
@@ -135,14 +135,14 @@ export function decideHeartbeat(
   }
   const regex = decideRegexChange(group, previousMember, updatedMember)
   records.push(...regex.records)
-  const hasNamesChanged = !hasSameTopicNames(previousMember, updatedMember)
+  const haveTopicNamesChanged = !hasSameTopicNames(previousMember, updatedMember)
   const change = decideChange(
     group,
     {
       changedMember: updatedMember,
       // The epoch always increases for the first member, even if no topics exist.
-      increasesEpoch: group.groupEpoch === 0 || hasNamesChanged || regex.increasesEpoch,
-      hasSubscriptionChanged: hasNamesChanged || regex.hasChanged,
+      increasesEpoch: group.groupEpoch === 0 || haveTopicNamesChanged || regex.increasesEpoch,
+      hasSubscriptionChanged: haveTopicNamesChanged || regex.hasChanged,
       ownedPartitions,
     },
     context,
@@ -218,15 +218,15 @@ export function replaceStatic(
 }
 
 /**
- * The previous epoch is also valid, because the client may not have received the response with the new epoch.
+ * The previous epoch is also valid, because the client might have missed the response with the new epoch.
  * Source: KIP-848.
  */
 function checkEpoch(member: ConsumerMember, receivedEpoch: number, ownedPartitions: Assignment | null): void {
   const { memberEpoch, previousMemberEpoch, assignedPartitions: assigned } = member
   if (receivedEpoch === JOIN_EPOCH || receivedEpoch === memberEpoch) return
-  const isLate = receivedEpoch < memberEpoch
+  const isStale = receivedEpoch < memberEpoch
   if (
-    isLate &&
+    isStale &&
     receivedEpoch === previousMemberEpoch &&
     ownedPartitions !== null &&
     isSubset(ownedPartitions, assigned)
@@ -234,7 +234,7 @@ function checkEpoch(member: ConsumerMember, receivedEpoch: number, ownedPartitio
     return
   throw new KafkaError(
     'FENCED_MEMBER_EPOCH',
-    `The consumer group member has a ${isLate ? 'smaller' : 'greater'} member epoch (${receivedEpoch}) than the one known by the group coordinator (${memberEpoch}). The member must abandon all its partitions and rejoin.`,
+    `The consumer group member has a ${isStale ? 'smaller' : 'greater'} member epoch (${receivedEpoch}) than the one known by the group coordinator (${memberEpoch}). The member must abandon all its partitions and rejoin.`,
   )
 }
 
@@ -267,7 +267,7 @@ function applyHeartbeat(
       request.rebalanceTimeoutMs === UNCHANGED ? member.rebalanceTimeoutMs : request.rebalanceTimeoutMs,
     serverAssignor: request.serverAssignor ?? member.serverAssignor,
     subscribedTopicNames: request.subscribedTopicNames ?? member.subscribedTopicNames,
-    // An empty regular expression removes the subscription by regular expression.
+    // An empty string removes the regex subscription.
     subscribedTopicRegex: regex === '' ? null : regex,
     clientId,
     clientHost,

@@ -92,8 +92,8 @@ export function withMetadata(
   }
 }
 
-/** Applies a current assignment record. If it is null, the member has left and owns no partitions. */
-export function withCurrent(
+/** Applies a current assignment record. If the record is a tombstone, the member has left and owns no partitions. */
+export function withCurrentAssignment(
   member: ConsumerMember,
   value: ConsumerGroupCurrentMemberAssignmentValue | null,
 ): ConsumerMember {

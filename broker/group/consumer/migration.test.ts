@@ -40,7 +40,7 @@ async function rejoin(fixture: GroupFixture, memberId: string) {
   return nextJoin.value
 }
 
-describe('a classic group that a member of the consumer protocol joins', () => {
+describe('a classic group, when a consumer protocol member joins', () => {
   it('becomes a consumer group whose members keep their partitions until the next rebalance', async () => {
     const fixture = new GroupFixture()
     const m = await classicGroup(fixture)
@@ -117,7 +117,7 @@ describe('a classic group that a member of the consumer protocol joins', () => {
     expect(await heartbeatError(connect)).toBe('GROUP_ID_NOT_FOUND')
   })
 
-  it('becomes a consumer group with any policy if it is empty', async () => {
+  it('becomes a consumer group if it is empty, regardless of the migration policy', async () => {
     const fixture = new GroupFixture()
     const m = await classicGroup(fixture)
     fixture.leave([{ memberId: m }])
@@ -129,12 +129,12 @@ describe('a classic group that a member of the consumer protocol joins', () => {
   })
 })
 
-describe('a consumer group that classic members join', () => {
+describe('a consumer group, when classic members join', () => {
   async function createMixedGroup(): Promise<{ readonly fixture: GroupFixture; readonly m: string }> {
     const fixture = new GroupFixture()
     fixture.consumerHeartbeat({ memberId: 'n' })
     await fixture.settle()
-    const memberIdResponse = fixture.join({}, { mustKnowMemberId: true })
+    const memberIdResponse = fixture.join({}, { requiresKnownMemberId: true })
     await fixture.settle()
     expect(errorOf(memberIdResponse.value)).toBe('MEMBER_ID_REQUIRED')
     const m = memberIdResponse.value?.memberId ?? ''
@@ -252,7 +252,7 @@ describe('an empty consumer group', () => {
   it('is replaced by a classic group, which keeps the committed offsets', async () => {
     const fixture = new GroupFixture()
     fixture.consumerHeartbeat({ memberId: 'n' })
-    fixture.commit({ memberId: 'n', generationId: 1, knowsGroupErrors: true, offset: 4 })
+    fixture.commit({ memberId: 'n', generationId: 1, supportsGroupErrorCodes: true, offset: 4 })
     fixture.consumerHeartbeat({ memberId: 'n', memberEpoch: -1 })
     await fixture.settle()
     expect(errorOf(await rejoin(fixture, 'k'))).toBe('UNKNOWN_MEMBER_ID')

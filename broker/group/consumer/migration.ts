@@ -156,7 +156,10 @@ export function canDowngrade(
   return remainingCount > 0 && remainingCount <= change.settings.maxSize
 }
 
-/** Converts a consumer group of classic members to a stable classic group with the target assignment. */
+/**
+ * Converts a consumer group that has only classic members to a stable classic group. Each member gets its target
+ * assignment.
+ */
 export function toClassicGroup(
   group: ConsumerGroup,
   members: readonly ConsumerMember[],

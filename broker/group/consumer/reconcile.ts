@@ -123,8 +123,7 @@ function advanceMember(
 }
 
 /**
- * True if the member still owns revoked partitions. If it does not report its partitions, it may own all of
- * them.
+ * True if the member still owns revoked partitions. Also true if it does not report its partitions.
  */
 function stillOwns(reportedPartitions: Assignment | null, revokedPartitions: Assignment): boolean {
   if (revokedPartitions.size === 0) return false

@@ -59,7 +59,7 @@ function* findTopics(
         if (topicRegex.matches(topic)) matching.add(topic)
       }
     } catch (error) {
-      // Another broker may have stored an expression that this broker rejects.
+      // An earlier coordinator might have accepted an expression that this broker cannot compile.
       if (!(error instanceof KafkaError)) throw error
       matching.clear()
       logger.warn('a regular expression matches no topics', { regex, error: describeError(error) })

@@ -4,7 +4,7 @@
  *
  * RE2JS rejects some expressions that Kafka accepts: nested repetitions with more than 1,000 copies in total, such as
  * `(a{500}){3}`, groups that are nested too deeply, and a backslash before a non-ASCII character. RE2JS also accepts
- * names of scripts that only newer Unicode versions have.
+ * newer Unicode script names in `\p{…}`.
  */
 import { RE2JS, RE2JSSyntaxException } from 're2js'
 import { KafkaError } from '../../wire/kafka-error.ts'

@@ -1,4 +1,4 @@
-/** The subscribed topics of consumer and share groups in the metadata image. */
+/** Looks up the subscribed topics of consumer and share groups in the metadata image. */
 import type { ClusterImage } from '../../metadata/cluster-image.ts'
 import type { TopicImage } from '../../metadata/topics.ts'
 import type { Uuid } from '../../wire/reader.ts'

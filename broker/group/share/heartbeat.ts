@@ -16,7 +16,7 @@ import { type GroupClient, JOIN_EPOCH, LEAVE_EPOCH, unknownMemberError } from '.
 import { hashOfTopics, topicIdsOf } from '../modern/topics.ts'
 import { emptyMember, type ShareGroup, type ShareMember } from './share-group.ts'
 import type { ShareRecord } from './share-records.ts'
-import { assignSimply } from './simple-assignor.ts'
+import { assignSharePartitions } from './simple-assignor.ts'
 
 /** The result of a heartbeat. */
 export interface ShareHeartbeatDecision {
@@ -42,7 +42,10 @@ export function checkShareHeartbeat(request: ShareGroupHeartbeatRequest): void {
   } else if (memberEpoch < LEAVE_EPOCH) throw new KafkaError('INVALID_REQUEST', 'MemberEpoch is invalid.')
 }
 
-/** Decides the response to a new or existing member. @throws KafkaError UNKNOWN_MEMBER_ID, FENCED_MEMBER_EPOCH. */
+/**
+ * Computes the records and the response for the heartbeat of a new or existing member. @throws KafkaError
+ * UNKNOWN_MEMBER_ID, FENCED_MEMBER_EPOCH.
+ */
 export function decideShareHeartbeat(
   group: ShareGroup,
   request: ShareGroupHeartbeatRequest,
@@ -190,12 +193,12 @@ function isSameList(a: readonly string[], b: readonly string[]): boolean {
   return a.length === b.length && a.every((name, index) => name === b[index])
 }
 
-/** True if a partition with share state has no member yet. */
+/** True if a partition whose share state is initialized is not assigned yet. */
 function hasUnassigned(group: ShareGroup, image: ClusterImage): boolean {
   return !isSubset(assignablePartitions(group, image), group.targetPartitions)
 }
 
-/** The subscribed partitions that have share state. */
+/** The subscribed partitions whose share state is initialized. */
 function assignablePartitions(group: ShareGroup, image: ClusterImage): Assignment {
   const subscribedTopics = subscribedPartitions(group, image)
   return filterPartitions(
@@ -207,7 +210,7 @@ function assignablePartitions(group: ShareGroup, image: ClusterImage): Assignmen
 /** Calculates new target assignments for all members. */
 function decideTargets(group: ShareGroup, image: ClusterImage): ShareRecord[] {
   const { groupId } = group
-  const targets = assignSimply(
+  const targets = assignSharePartitions(
     [...group.members.values()].map(({ memberId, subscribedTopicNames }) => ({
       memberId,
       topicIds: topicIdsOf(subscribedTopicNames, image),

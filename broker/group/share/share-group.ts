@@ -1,6 +1,6 @@
 /**
- * The stored state of one share group: members, target and current assignments, and the partitions with share state.
- * Only `replay` changes it.
+ * The stored state of one share group: members, target and current assignments, and the partitions whose share state is
+ * initialized. Only `replay` changes it.
  */
 import type { Uuid } from '../../wire/reader.ts'
 import { type Assignment, assignmentOf, NO_PARTITIONS } from '../modern/assignment.ts'
@@ -16,7 +16,7 @@ export interface ShareMember {
   readonly subscribedTopicNames: readonly string[]
   readonly memberEpoch: number
   /**
-   * The previous epoch is also valid, because the client may not have received the response with the current
+   * The previous epoch is also valid, because the client might have missed the response with the current
    * epoch.
    */
   readonly previousMemberEpoch: number
@@ -89,7 +89,7 @@ export class ShareGroup {
     return this.#initialized
   }
 
-  /** The partitions in the targets of all members. */
+  /** The union of the target assignments of all members. */
   get targetPartitions(): Assignment {
     this.#targetPartitions ??= unionOf(this.#targets.values())
     return this.#targetPartitions
@@ -110,7 +110,7 @@ export class ShareGroup {
     return this.#subscribedTopicNames
   }
 
-  /** Returns a copy of the group, to apply records before they are stored. */
+  /** Returns a copy of the group, so that records can be applied tentatively before they are appended. */
   copy(): ShareGroup {
     const copy = new ShareGroup(this.groupId)
     for (const [memberId, member] of this.#members) copy.#members.set(memberId, member)

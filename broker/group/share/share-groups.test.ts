@@ -137,7 +137,7 @@ describe('share groups', () => {
       groupInstanceId: null,
       generationId: -1,
       isTransactional: false,
-      knowsGroupErrors: true,
+      supportsGroupErrorCodes: true,
       retentionTimeMs: -1,
     }
     const offsets = [{ topic: 'orders', partition: 0, offset: 1, leaderEpoch: -1, metadata: '' }]
@@ -156,7 +156,7 @@ describe('share groups', () => {
         groupInstanceId: null,
         generationId: -1,
         isTransactional: false,
-        knowsGroupErrors: true,
+        supportsGroupErrorCodes: true,
         retentionTimeMs: -1,
       },
       [{ topic: 'orders', partition: 0, offset: 1, leaderEpoch: -1, metadata: '' }],

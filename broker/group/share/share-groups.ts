@@ -22,7 +22,9 @@ import { statesRecord } from './states-record.ts'
 /** The protocol type in a ListGroups response. */
 const PROTOCOL_TYPE = 'share'
 
-/** The start offset of a new state. `share.auto.offset.reset` then determines the first record. */
+/**
+ * The start offset of a newly initialized share partition. `share.auto.offset.reset` then determines the first record.
+ */
 const OFFSET_FROM_RESET_POLICY = -1
 
 /** The transient, in-memory state of a group. */

@@ -1,5 +1,5 @@
 /**
- * Requests to share groups: heartbeats, descriptions, and changes of start offsets. Each promise resolves
+ * Handles the heartbeat, describe and start offset requests of share groups. Each promise resolves
  * when the change is committed.
  */
 import type { ShareGroupDescribeResponseDescribedGroupInput } from '../../wire/generated/share-group-describe.ts'

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { SeededRandom } from '../../base/random.ts'
 import { type Assignment, assignmentOf, NO_PARTITIONS, partitionCount, union } from '../modern/assignment.ts'
-import { type AssignedMember, assignSimply } from './simple-assignor.ts'
+import { type AssignedMember, assignSharePartitions } from './simple-assignor.ts'
 
 const ORDERS = 'ordersAAAAAAAAAAAAAAAA'
 const CLICKS = 'clicksAAAAAAAAAAAAAAAA'
@@ -29,14 +29,14 @@ const listPartitions = (targets: ReadonlyMap<string, Assignment>) =>
 
 describe('the simple assignor', () => {
   it('assigns all partitions to a single member', () => {
-    expect(assignSimply([member('a')], partitionsOf({ [ORDERS]: 3 })).get('a')).toEqual(
+    expect(assignSharePartitions([member('a')], partitionsOf({ [ORDERS]: 3 })).get('a')).toEqual(
       partitionsOf({ [ORDERS]: 3 }),
     )
   })
 
   it('distributes partitions evenly', () => {
     const members = ['a', 'b', 'c'].map((id) => member(id))
-    expect(listPartitions(assignSimply(members, partitionsOf({ [ORDERS]: 7 })))).toEqual([
+    expect(listPartitions(assignSharePartitions(members, partitionsOf({ [ORDERS]: 7 })))).toEqual([
       ['a', 3],
       ['b', 2],
       ['c', 2],
@@ -45,7 +45,7 @@ describe('the simple assignor', () => {
 
   it('assigns a partition to several members when there are more members than partitions', () => {
     const members = ['a', 'b', 'c', 'd', 'e'].map((id) => member(id))
-    const targets = assignSimply(members, partitionsOf({ [ORDERS]: 2 }))
+    const targets = assignSharePartitions(members, partitionsOf({ [ORDERS]: 2 }))
     expect(listPartitions(targets).map(([, count]) => count)).toEqual([1, 1, 1, 1, 1])
     const readers = [...targets.values()].filter((target) => target.get(ORDERS)?.has(0))
     expect([2, 3]).toContain(readers.length)
@@ -53,9 +53,9 @@ describe('the simple assignor', () => {
 
   it('keeps existing assignments when they are balanced', () => {
     const partitions = partitionsOf({ [ORDERS]: 4 })
-    const previousTargets = assignSimply([member('a'), member('b')], partitions)
+    const previousTargets = assignSharePartitions([member('a'), member('b')], partitions)
     const members = ['a', 'b', 'c'].map((id) => member(id, [ORDERS], previousTargets.get(id)))
-    const newTargets = assignSimply(members, partitions)
+    const newTargets = assignSharePartitions(members, partitions)
     const keptPartitions = ['a', 'b'].flatMap((id) =>
       [...(newTargets.get(id)?.get(ORDERS) ?? [])].filter((partition) =>
         previousTargets.get(id)?.get(ORDERS)?.has(partition),
@@ -66,7 +66,7 @@ describe('the simple assignor', () => {
 
   it('assigns only subscribed topics', () => {
     const members = [member('a', [ORDERS]), member('b', [CLICKS]), member('c', [])]
-    const targets = assignSimply(members, partitionsOf({ [ORDERS]: 2, [CLICKS]: 1 }))
+    const targets = assignSharePartitions(members, partitionsOf({ [ORDERS]: 2, [CLICKS]: 1 }))
     expect(targets.get('a')).toEqual(partitionsOf({ [ORDERS]: 2 }))
     expect(targets.get('b')).toEqual(partitionsOf({ [CLICKS]: 1 }))
     expect(targets.get('c')).toEqual(NO_PARTITIONS)
@@ -84,7 +84,7 @@ describe('the simple assignor', () => {
         const members = ids.map((id) =>
           member(id, isUniform || random.below(2) === 0 ? [ORDERS, CLICKS] : [ORDERS], previous.get(id)),
         )
-        const targets = assignSimply(members, partitions)
+        const targets = assignSharePartitions(members, partitions)
         let allTargets: Assignment = NO_PARTITIONS
         for (const target of targets.values()) allTargets = union(allTargets, target)
         const subscribedTopics = new Set(members.flatMap(({ topicIds }) => [...topicIds]))

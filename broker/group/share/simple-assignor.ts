@@ -21,7 +21,7 @@ interface TopicPartition {
 }
 
 /** Assigns `partitions` to the members. */
-export function assignSimply(
+export function assignSharePartitions(
   members: readonly AssignedMember[],
   partitions: Assignment,
 ): ReadonlyMap<string, Assignment> {
@@ -35,7 +35,8 @@ export function assignSimply(
       .filter((topicId) => readers[0]?.topicIds.has(topicId) === true)
       .flatMap((topicId) => listPartitions(topicId, partitions))
     if (readers.length === 0 || partitionList.length === 0) continue
-    const distribute = partitionList.length >= readers.length ? onePerPartition : onePerMember
+    const distribute =
+      partitionList.length >= readers.length ? assignOneMemberPerPartition : assignOnePartitionPerMember
     for (const [memberId, memberPartitions] of distribute(readers, partitionList))
       assignments.get(memberId)?.push(...memberPartitions)
   }
@@ -53,7 +54,7 @@ export function assignSimply(
  * Assigns each partition to one member. The number of partitions per member differs by at most one. Used if there are
  * at least as many partitions as members.
  */
-function onePerPartition(
+function assignOneMemberPerPartition(
   members: readonly AssignedMember[],
   partitionList: readonly TopicPartition[],
 ): ReadonlyMap<string, TopicPartition[]> {
@@ -85,7 +86,7 @@ function onePerPartition(
  * Assigns one partition to each member. The number of members per partition differs by at most one. Used if there are
  * more members than partitions.
  */
-function onePerMember(
+function assignOnePartitionPerMember(
   members: readonly AssignedMember[],
   partitionList: readonly TopicPartition[],
 ): ReadonlyMap<string, TopicPartition[]> {
@@ -109,14 +110,17 @@ function onePerMember(
   }
   for (const { memberId } of members) {
     if (assignments.has(memberId)) continue
-    let leastRead = partitionList[0]
+    let partitionWithFewestMembers = partitionList[0]
     for (const partition of partitionList) {
-      if (leastRead === undefined || (readers.get(partition) ?? 0) < (readers.get(leastRead) ?? 0))
-        leastRead = partition
+      if (
+        partitionWithFewestMembers === undefined ||
+        (readers.get(partition) ?? 0) < (readers.get(partitionWithFewestMembers) ?? 0)
+      )
+        partitionWithFewestMembers = partition
     }
-    if (leastRead === undefined) break
-    readers.set(leastRead, (readers.get(leastRead) ?? 0) + 1)
-    assignments.set(memberId, [leastRead])
+    if (partitionWithFewestMembers === undefined) break
+    readers.set(partitionWithFewestMembers, (readers.get(partitionWithFewestMembers) ?? 0) + 1)
+    assignments.set(memberId, [partitionWithFewestMembers])
   }
   return assignments
 }

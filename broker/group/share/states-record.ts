@@ -4,7 +4,7 @@ import { type NamedPartitions, withNames } from '../modern/topics.ts'
 import type { ShareGroup, StateTopic } from './share-group.ts'
 import type { ShareRecord } from './share-records.ts'
 
-/** The record of the partitions with share state, after these changes; omits deleted topics. */
+/** Returns the ShareGroupStatePartitionMetadata record after these changes. Omits deleted topics. */
 export function statesRecord(
   group: ShareGroup,
   image: ClusterImage,

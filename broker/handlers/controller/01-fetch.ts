@@ -11,7 +11,7 @@ import { errorCode, KafkaError } from '../../wire/kafka-error.ts'
 import type { ErrorName } from '../../wire/schema/errors.ts'
 import { controllerHandler } from './services.ts'
 
-/** The leader epoch in requests that do not contain a leader epoch. */
+/** With this leader epoch, the epoch check is skipped. */
 const ANY_EPOCH = -1
 
 /**

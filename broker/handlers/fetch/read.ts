@@ -11,7 +11,7 @@ import type { BrokerServices } from '../services.ts'
 import type { Session } from '../session.ts'
 import type { FetchPlan, FetchTarget } from './sessions.ts'
 
-/** The limits and the sender of a fetch. */
+/** The limits of a fetch, and the client or follower that sent it. */
 export interface ReadLimits {
   /** Maximum size of all records in bytes. The first batch is always returned completely. */
   readonly maxBytes: number

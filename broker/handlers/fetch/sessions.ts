@@ -14,7 +14,7 @@ import type { Uuid } from '../../wire/reader.ts'
 /** Maximum number of partitions per session. Clients with more partitions get no session. */
 export const MAX_SESSION_PARTITIONS = 100_000
 
-/** A new session can replace another session only after this idle time. */
+/** A session can be evicted only after it has been idle for this long. */
 const EVICTABLE_AFTER_MS = 2 * MINUTE_MS
 
 /** Session epochs in requests. */
@@ -27,7 +27,7 @@ export const NO_SESSION_ID = 0
 const FIRST_VERSION_WITH_SESSIONS = 7
 const FIRST_VERSION_WITH_TOPIC_IDS = 13
 
-/** One partition of a fetch, with the state in the last response. */
+/** One partition of a fetch, with the offsets that the last response reported for it. */
 export interface FetchTarget {
   /** The topic name in the request. It is empty from v13 onwards. */
   readonly topic: string

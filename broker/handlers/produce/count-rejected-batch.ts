@@ -5,7 +5,7 @@ import { recordErrorsOf } from './record-errors.ts'
 /** Errors that Kafka expects. It does not count them as failed requests. */
 const EXPECTED_ERRORS = /^(NOT_LEADER|UNKNOWN_TOPIC|CORRUPT_MESSAGE|KAFKA_STORAGE)|TOO_LARGE|AUTHORIZATION/
 
-/** These causes have the same error codes. Only their messages differ. */
+/** Meters for causes that share an error code, so only the error message can distinguish them. */
 const METERS_BY_MESSAGE: readonly (readonly [RegExp, TopicMeterName])[] = [
   [/needs a key/, 'NoKeyCompactedTopicRecords'],
   [/magic|message format/, 'InvalidMagicNumberRecords'],

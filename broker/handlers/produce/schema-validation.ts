@@ -1,6 +1,6 @@
 /**
  * Rejects records without a registered schema, for topics with `confluent.key.schema.validation` or
- * `confluent.value.schema.validation`. The check reads only the id of the schema, not the payload after it.
+ * `confluent.value.schema.validation`. The check reads only the schema id, not the payload.
  */
 import type { SubjectNameStrategy, TopicSettings } from '../../config/topic-settings.ts'
 import { InvalidRecordsError, type RecordError } from '../../log/batch-preparation.ts'
@@ -15,16 +15,16 @@ import type { SchemaLookup } from './schema-lookup.ts'
 import { headerOf, topicNameOf } from './verification.ts'
 
 /** A topic in the request that has schema validation enabled. */
-export interface CheckedTopic {
+export interface ValidatedTopic {
   readonly name: string
   readonly settings: TopicSettings
   readonly data: ProduceRequest['topicData'][number]
 }
 
 /** The error for each rejected batch, keyed by the batch's buffer. */
-export type RefusedRecords = ReadonlyMap<Buffer, KafkaError>
+export type RejectedBatches = ReadonlyMap<Buffer, KafkaError>
 
-const NO_TOPICS: readonly CheckedTopic[] = []
+const NO_TOPICS: readonly ValidatedTopic[] = []
 
 /**
  * Returns the topics that have schema validation enabled. Avoids allocations if there are none, which is the usual
@@ -33,7 +33,7 @@ const NO_TOPICS: readonly CheckedTopic[] = []
 export function topicsWithSchemas(
   request: ProduceRequest,
   context: RequestContext<BrokerServices>,
-): readonly CheckedTopic[] {
+): readonly ValidatedTopic[] {
   let found = NO_TOPICS
   for (const data of request.topicData) {
     const name = topicNameOf(data, context)
@@ -45,10 +45,10 @@ export function topicsWithSchemas(
   return found
 }
 
-export async function findRefusedRecords(
-  topics: readonly CheckedTopic[],
+export async function findRejectedBatches(
+  topics: readonly ValidatedTopic[],
   { services }: RequestContext<BrokerServices>,
-): Promise<RefusedRecords> {
+): Promise<RejectedBatches> {
   const errorByBatch = new Map<Buffer, KafkaError>()
   for (const { name, settings, data } of topics)
     for (const { index, records } of data.partitionData) {

@@ -23,7 +23,7 @@ const FIRST_VERSION_THAT_ADDS_PARTITIONS = 12
 /** First version whose clients support TRANSACTION_ABORTABLE. */
 const FIRST_VERSION_WITH_TRANSACTION_ABORTABLE = 11
 
-/** Verification errors after which the producer sends the batch again. */
+/** Verification errors after which the producer should retry the batch. */
 const RETRIABLE: ReadonlySet<ErrorName> = new Set([
   'COORDINATOR_LOAD_IN_PROGRESS',
   'COORDINATOR_NOT_AVAILABLE',

@@ -18,7 +18,7 @@ export function splitByReadAccess<Part extends { readonly topicId: Uuid }>(
   })
 }
 
-/** Applies the acknowledgements of partitions that the client may read. */
+/** Applies the acknowledgements of partitions that the client is authorized to read. */
 export async function acknowledgeReadable(
   context: RequestContext<BrokerServices>,
   request: {

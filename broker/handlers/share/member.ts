@@ -4,7 +4,7 @@ import type { SessionMember } from '../../share/share-sessions.ts'
 import { KafkaError } from '../../wire/kafka-error.ts'
 import type { Uuid } from '../../wire/reader.ts'
 
-/** Maximum length of a member id: the length of a UUID in hexadecimal digits. */
+/** Maximum length of a member id: the length of a UUID with dashes. */
 const MAX_MEMBER_ID_LENGTH = 36
 
 interface NamedTopic {

@@ -23,7 +23,7 @@ export function byTopic<Part>(
   return [...topics].map(([topicId, partitions]) => ({ topicId, partitions }))
 }
 
-/** The leader field in a response if the client does not need the leader. */
+/** The value of `currentLeader` if the leader has not changed. */
 export const NO_LEADER_HINT = { leaderId: 0, leaderEpoch: 0 }
 
 /** Returns the leader of a partition if another broker is the leader. */

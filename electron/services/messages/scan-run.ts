@@ -127,7 +127,7 @@ export class ScanRun {
       runtime: { clock, random },
       isolation: input.isolation,
       // The transaction marker follows the records, so a live tail cannot know whether they will be aborted.
-      marksAborted: input.isolation === 'readUncommitted' && !isLive,
+      flagsAborted: input.isolation === 'readUncommitted' && !isLive,
       maxWaitMs: isLive ? LIVE_WAIT_MS : SCAN_WAIT_MS,
       fetchTimeoutMs: MAX_FAILING_MS,
       maxFailureMs: MAX_FAILING_MS,

@@ -95,7 +95,7 @@ describe('range', () => {
     expect(asLists(assignRanges(input))).toEqual({ a: { t1: [0, 1] }, b: { t1: [2], t2: [0, 1] } })
   })
 
-  it('assigns no partitions to some members when there are more members than partitions', () => {
+  it('leaves some members without partitions when there are more members than partitions', () => {
     const input = inputOf({ a: member(['t']), b: member(['t']), c: member(['t']) }, { t: 2 })
     expect(loadsOf(assignRanges(input))).toEqual([1, 1, 0])
   })

@@ -56,7 +56,7 @@ function assignHomogeneous(input: AssignorInput): Map<string, Assignment> {
 function assignHeterogeneous(input: AssignorInput): Map<string, Assignment> {
   const memberIds = sortedMemberIds(input.members)
   const draft = new AssignmentDraft(memberIds)
-  // Assign topics with few subscribers first. The other topics leave more options to balance the result.
+  // Assign topics with few subscribers first. Topics with many subscribers can then even out the counts.
   const topics = [...subscribersByTopic(input, memberIds)].sort(
     ([, left], [, right]) => left.length - right.length,
   )
