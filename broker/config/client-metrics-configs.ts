@@ -1,3 +1,4 @@
+import { RE2JS } from 're2js'
 import { catalogueOf, type DefinitionOptions, int, list, listItems } from './definition.ts'
 
 /** Configs of a client metrics subscription (resource type CLIENT_METRICS). Source: KIP-714. */
@@ -21,7 +22,8 @@ export type ClientAttribute = (typeof CLIENT_ATTRIBUTES)[number]
 /** One condition in the `match` config. The regular expression must match the whole attribute. */
 export interface ClientMatch {
   readonly attribute: ClientAttribute
-  readonly pattern: RegExp
+  /** Matching takes linear time, because clients choose their attributes. */
+  readonly pattern: RE2JS
 }
 
 const MATCH = {
@@ -66,7 +68,7 @@ export function matchesFrom(value: string): readonly ClientMatch[] | null {
     const attribute = CLIENT_ATTRIBUTES.find((name) => name === item.slice(0, separator).trim())
     if (separator < 0 || attribute === undefined) return null
     try {
-      matches.push({ attribute, pattern: new RegExp(`^(?:${item.slice(separator + 1).trim()})$`) })
+      matches.push({ attribute, pattern: RE2JS.compile(item.slice(separator + 1).trim()) })
     } catch {
       return null
     }

@@ -1,3 +1,4 @@
+import { RE2JS } from 're2js'
 import { TRANSACTION_STATES, type TransactionState } from '../transaction/transaction.ts'
 import { listTransactions } from '../wire/generated/list-transactions.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
@@ -28,7 +29,7 @@ export const listTransactionsHandler = brokerHandler({
       .filter(({ state }) => state !== 'Dead' && (request.stateFilters.length === 0 || states.has(state)))
       .filter(({ producerId }) => producerIds.size === 0 || producerIds.has(producerId))
       .filter(({ startedMs }) => isLongEnough(startedMs))
-      .filter(({ transactionalId }) => pattern === null || pattern.test(transactionalId))
+      .filter(({ transactionalId }) => pattern === null || pattern.testExact(transactionalId))
       .filter(({ transactionalId }) => session.authorize('DESCRIBE', 'TRANSACTIONAL_ID', transactionalId))
       .map(({ transactionalId, producerId, state }) => ({
         transactionalId,
@@ -44,13 +45,13 @@ export const listTransactionsHandler = brokerHandler({
   fail: (error) => ({ errorCode: error.code, unknownStateFilters: [], transactionStates: [] }),
 })
 
-/** @throws KafkaError INVALID_REGULAR_EXPRESSION. */
-function patternOf(text: string | null): RegExp | null {
+/** Uses RE2, as Kafka does, so that matching takes linear time. @throws KafkaError INVALID_REGULAR_EXPRESSION. */
+function patternOf(text: string | null): RE2JS | null {
   if (text === null || text === '') return null
   if (text.length > MAX_PATTERN_LENGTH)
     throw new KafkaError('INVALID_REGULAR_EXPRESSION', 'The pattern is too long')
   try {
-    return new RegExp(`^(?:${text})$`)
+    return RE2JS.compile(text)
   } catch (error) {
     throw new KafkaError('INVALID_REGULAR_EXPRESSION', `Invalid pattern: ${text}`, {
       cause: error,

@@ -72,7 +72,7 @@ export const DIFFERENCES: readonly Difference[] = [
   },
   {
     key: 66,
-    text: 'Patterns of transactional ids are JavaScript regular expressions with at most 256 characters; Kafka uses RE2.',
+    text: 'Patterns of transactional ids can have at most 256 characters. Kafka has no such limit.',
   },
   {
     key: 68,

@@ -257,6 +257,6 @@ function isMatch(
   }
   return (matchesFrom(match) ?? []).every(({ attribute, pattern }) => {
     const value = values[attribute]
-    return value.length <= MAX_MATCHED_CHARS && pattern.test(value)
+    return value.length <= MAX_MATCHED_CHARS && pattern.testExact(value)
   })
 }

@@ -233,6 +233,13 @@ describe('a transaction', () => {
       TRANSACTIONAL_ID,
     ])
     expect(listing.unknownStateFilters).toEqual(['Odd'])
+    // A backtracking engine would need hours for this pattern.
+    const hostileListing = await sendToCoordinator(fixture, TRANSACTIONAL_KEY, {
+      api: listTransactions,
+      body: { stateFilters: [], producerIdFilters: [], transactionalIdPattern: '(.*){500}!' },
+      version: 2,
+    })
+    expect(hostileListing).toMatchObject({ errorCode: 0, transactionStates: [] })
     const { topics } = await fixture.call(
       describeProducers,
       { topics: [{ name: 'orders', partitionIndexes: [0] }] },
