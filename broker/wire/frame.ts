@@ -66,7 +66,7 @@ export class FrameAssembler {
 
   /**
    * The memory for the next bytes of an incomplete frame, or null between frames. Bytes that are read directly
-   * into this memory are not copied. Pass it to `push` before any other data.
+   * into this memory are not copied. Pass those bytes to `push` before any other chunk.
    */
   get space(): Buffer | null {
     return this.#body === null ? null : this.#bufferWithSpace(this.#body).subarray(this.#bodyBytes)

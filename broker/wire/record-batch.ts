@@ -33,7 +33,7 @@ export const BATCH_HEADER_BYTES = 61
 /** Size of the base offset and the length field. The length field does not include these bytes. */
 export const BATCH_LOG_OVERHEAD_BYTES = 12
 /** Position of the first byte that the checksum covers. The checksum covers all bytes up to the end of the batch. */
-export const CRC_COVERS_FROM = 21
+export const CRC_START_POSITION = 21
 /** The only supported record format. */
 export const MAGIC_V2 = 2
 /** Minimum size of a record: seven fields of at least one byte each. */
@@ -154,7 +154,7 @@ export function writeLogAppendTime(buffer: Buffer, header: BatchHeader, timestam
 /** Calculates and sets the checksum of a batch. */
 export function writeCrc(buffer: Buffer, position: number, sizeBytes: number): void {
   buffer.writeUInt32BE(
-    crc32c(buffer, position + CRC_COVERS_FROM, position + sizeBytes),
+    crc32c(buffer, position + CRC_START_POSITION, position + sizeBytes),
     position + BATCH_OFFSETS.crc,
   )
 }
@@ -162,7 +162,7 @@ export function writeCrc(buffer: Buffer, position: number, sizeBytes: number): v
 /** Returns true if the checksum is correct. The batch must be complete in `buffer`. */
 export function isCrcValid(buffer: Buffer, header: BatchHeader): boolean {
   const end = header.position + header.sizeBytes
-  return end <= buffer.length && crc32c(buffer, header.position + CRC_COVERS_FROM, end) === header.crc
+  return end <= buffer.length && crc32c(buffer, header.position + CRC_START_POSITION, end) === header.crc
 }
 
 /**

@@ -225,7 +225,7 @@ export class RecordCursor {
 export function varintSize(value: Int64): number {
   if (value >= -64 && value < 64) return 1
   let size = 1
-  if (isExactDoubled(value)) {
+  if (canDoubleExactly(value)) {
     for (
       let zigzagValue = zigzagNumber(value);
       zigzagValue >= 128;
@@ -240,7 +240,7 @@ export function varintSize(value: Int64): number {
 
 /** Writes `value` as a zigzag varint or varlong and returns the position after it. */
 export function writeVarint(target: Buffer, position: number, value: Int64): number {
-  if (!isExactDoubled(value)) return writeLongVarlong(target, position, BigInt(value))
+  if (!canDoubleExactly(value)) return writeLongVarlong(target, position, BigInt(value))
   if (value >= -64 && value < 64) {
     target[position] = (value << 1) ^ (value >> 31)
     return position + 1
@@ -267,7 +267,7 @@ function writeLongVarlong(target: Buffer, position: number, value: bigint): numb
 }
 
 /** Returns true if zigzag encoding, which doubles `value`, gives an exact number. */
-function isExactDoubled(value: Int64): value is number {
+function canDoubleExactly(value: Int64): value is number {
   return typeof value === 'number' && Math.abs(value) < 2 ** 52
 }
 

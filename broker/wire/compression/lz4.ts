@@ -2,7 +2,7 @@ import { lz4Compress as wasmCompress } from '@platformatic/wasm-utils/bundled'
 import { KIB } from '../../base/units.ts'
 import { copyLiteral, copyMatch, littleEndian } from './byte-copy.ts'
 import { malformedDataError, outputTooLargeError } from './malformed.ts'
-import { NATIVE_FROM_BYTES, nativeLz4 } from './native-blocks.ts'
+import { MIN_NATIVE_INPUT_BYTES, nativeLz4 } from './native-blocks.ts'
 
 /**
  * The LZ4 frame format. Compression uses WebAssembly and writes independent blocks, which Java clients
@@ -47,7 +47,7 @@ export function lz4Compress(bytes: Buffer): Buffer {
  */
 export function lz4Decompress(bytes: Buffer, maxOutputBytes: number): Buffer {
   const frame = readFrame(bytes)
-  return decodeNatively(bytes, frame, maxOutputBytes) ?? decodePortably(bytes, frame, maxOutputBytes)
+  return decodeNatively(bytes, frame, maxOutputBytes) ?? decodeInJavaScript(bytes, frame, maxOutputBytes)
 }
 
 interface Block {
@@ -96,7 +96,7 @@ function readFrame(bytes: Buffer): Frame {
 /** Returns null for frames that the native decoder cannot decompress, and for frames that may exceed the limit. */
 function decodeNatively(bytes: Buffer, frame: Frame, maxOutputBytes: number): Buffer | null {
   const { blocks, maxBlockBytes, hasIndependentBlocks } = frame
-  if (bytes.length < NATIVE_FROM_BYTES || !hasIndependentBlocks) return null
+  if (bytes.length < MIN_NATIVE_INPUT_BYTES || !hasIndependentBlocks) return null
   if (blocks.length * maxBlockBytes > maxOutputBytes) return null
   const decode = nativeLz4()
   if (decode === null) return null
@@ -114,12 +114,12 @@ function decodeNatively(bytes: Buffer, frame: Frame, maxOutputBytes: number): Bu
     const [first] = parts
     return parts.length === 1 && first !== undefined && !blocks[0]?.isStored ? first : Buffer.concat(parts)
   } catch {
-    return null // `decodePortably` reports the reason why the data is invalid
+    return null // `decodeInJavaScript` reports the reason why the data is invalid
   }
 }
 
-/** Calculates the size of the output first, so that the limit is checked before one exact allocation. */
-function decodePortably(bytes: Buffer, { blocks, maxBlockBytes }: Frame, maxOutputBytes: number): Buffer {
+/** Calculates the size of the output first, to check the limit and allocate the output only once. */
+function decodeInJavaScript(bytes: Buffer, { blocks, maxBlockBytes }: Frame, maxOutputBytes: number): Buffer {
   let totalBytes = 0
   for (const { start, end, isStored } of blocks) {
     const outputBytes = isStored ? end - start : measureBlock(bytes, start, end)

@@ -3,12 +3,13 @@ import { KIB } from '../../base/units.ts'
 
 /**
  * Native decoders for single lz4 and snappy blocks, from optional packages. With records of 1 KiB, they are 2.8 times
- * (lz4) and 1.4 times (snappy) as fast as the decoders in `lz4.ts` and `snappy.ts`. Those decoders are used when a
- * package is missing. They also report the reason for a malformed block, which the native decoders do not do.
+ * (lz4) and 1.4 times (snappy) as fast as the decoders in `lz4.ts` and `snappy.ts`. The TypeScript decoders are the
+ * fallback if a package is missing. They also report the reason for a malformed block, which the native decoders do not
+ * do.
  */
 
 /** For shorter input, the call into native code takes longer than the decoding. */
-export const NATIVE_FROM_BYTES = 1_024
+export const MIN_NATIVE_INPUT_BYTES = 1_024
 
 /** Decompresses `bytes` to at most `maxOutputBytes`. Throws for a malformed block. */
 type BlockDecoder = (bytes: Uint8Array, maxOutputBytes: number) => Buffer
@@ -50,7 +51,7 @@ function loadSnappy(): BlockDecoder | null {
   return isWorking(decoder, SNAPPY_SAMPLE) ? decoder : null
 }
 
-/** Size of the length that `lz4-napi` expects. */
+/** Size of the length prefix that `lz4-napi` expects. */
 const SIZE_BYTES = 4
 
 /** The same text in both formats: a literal "ab" that a match repeats. */

@@ -4,7 +4,7 @@ import { KafkaError } from '../kafka-error.ts'
 import { compress, decompress } from './codec.ts'
 
 vi.mock('./native-blocks.ts', () => ({
-  NATIVE_FROM_BYTES: 0,
+  MIN_NATIVE_INPUT_BYTES: 0,
   nativeLz4: () => null,
   nativeSnappy: () => null,
 }))

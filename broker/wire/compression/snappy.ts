@@ -2,7 +2,7 @@ import { snappyCompress as wasmCompress } from '@platformatic/wasm-utils/bundled
 import { KIB } from '../../base/units.ts'
 import { copyLiteral, copyMatch, littleEndian } from './byte-copy.ts'
 import { malformedDataError, outputTooLargeError } from './malformed.ts'
-import { NATIVE_FROM_BYTES, nativeSnappy } from './native-blocks.ts'
+import { MIN_NATIVE_INPUT_BYTES, nativeSnappy } from './native-blocks.ts'
 
 /**
  * Snappy in the two formats that Kafka clients use. The Java library xerial writes a 16-byte header and
@@ -63,7 +63,7 @@ export function snappyDecompress(bytes: Buffer, maxOutputBytes: number): Buffer 
 
 /** Returns false if the native decoder is missing or rejects the block. `decodeBlock` then reports the reason. */
 function decodeNatively(bytes: Buffer, block: Block, target: Uint8Array): boolean {
-  if (block.end - block.start < NATIVE_FROM_BYTES) return false
+  if (block.end - block.start < MIN_NATIVE_INPUT_BYTES) return false
   const decode = nativeSnappy()
   if (decode === null) return false
   try {
