@@ -6,52 +6,8 @@ export interface SourceFile {
   readonly text: string
 }
 
-/** The folders and files that are checked. */
-const CHECKED = [
-  'broker/coordinator/',
-  'broker/group/',
-  'broker/handlers/',
-  'broker/share/',
-  'broker/transaction/',
-  'contract/',
-  'broker/cluster/',
-  'broker/controller/',
-  'broker/metadata/',
-  'broker/raft/',
-  'broker/replication/',
-  'broker/start-',
-  'broker/telemetry/',
-  'broker/testing/',
-  'electron/',
-  'scripts/',
-  'broker/base/',
-  'broker/client/',
-  'broker/config/',
-  'broker/log/',
-  'broker/serde/',
-  'broker/wire/',
-  'broker/net/',
-  'broker/node/',
-  'bench/',
-  'e2e/chaos/',
-  'e2e/fixtures',
-  'e2e/packaged/',
-  'e2e/screens/',
-  'e2e/specs/',
-  'e2e/wire/',
-  'resources/',
-  'renderer/',
-  'broker/serde/',
-  'broker/http/',
-  'docs/',
-  'README.md',
-  'ARCHITECTURE.md',
-  'CONTRIBUTING.md',
-  'CHANGELOG.md',
-] as const
-
 /** These files contain the phrases as examples, or texts that are generated from other folders. */
-const NOT_CHECKED = /^scripts\/tidy|^docs\/reference\//
+const NOT_CHECKED = /^STYLE\.md|^scripts\/tidy|^docs\/reference\//
 
 /** A phrase and the usual words for it. */
 interface Phrase {
@@ -97,7 +53,7 @@ const CONTEXT_LENGTH = 30
 
 /** Phrases in comments, texts and documents. Code cannot contain them, so the whole file is searched. */
 export function phraseFindings({ name, text }: SourceFile): string[] {
-  if (!CHECKED.some((start) => name.startsWith(start)) || NOT_CHECKED.test(name)) return []
+  if (NOT_CHECKED.test(name)) return []
   const singleLine = text.replace(/\s*\n\s*(?:\*(?!\/)|\/\/)?\s*/g, ' ') // a phrase may continue in the next line
   return PHRASES.flatMap(({ pattern, replacement: instead }) => {
     const match = pattern.exec(singleLine)

@@ -96,7 +96,7 @@ const authenticate = (text: string): Request => ({
 const loginsWith = (password: string) => ({
   'right password': [handshake('PLAIN'), authenticate(`\0admin\0${password}`)],
   'wrong password': [handshake('PLAIN'), authenticate('\0admin\0wrong')],
-  'unknown user': [handshake('SCRAM-SHA-512'), authenticate('n,,n=nobody,r=nonce')],
+  'unknown user': [handshake('SCRAM-SHA-512'), authenticate('n,,n=unknown,r=nonce')],
   'unknown mechanism': [handshake('UNKNOWN')],
 })
 
