@@ -2,6 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { PRIMITIVES, type Primitive } from '../../../serde/avro/avro-type.ts'
 import type { JsonValue } from '../../../serde/exact-json.ts'
 import type { ReferencedSchema } from '../../../serde/schema-source.ts'
+import { expectLevels, MIN_PAIR_COUNT } from '../../testing/expect-levels.ts'
 import { avroFormat } from './avro-format.ts'
 
 const parse = (schema: JsonValue, references: readonly ReferencedSchema[] = []) =>
@@ -143,13 +144,22 @@ const OTHER_PAIRS: readonly Pair[] = [
   ],
 ]
 
+const PAIRS = [...PROMOTIONS, ...NESTED_PAIRS, ...OTHER_PAIRS]
+
 describe('the compatibility of Avro schemas', () => {
-  it.each([...PROMOTIONS, ...NESTED_PAIRS, ...OTHER_PAIRS])(
-    '%s: %j -> %j is %s',
-    (_rule, old, next, expected) => {
-      expect(verdict(old, next)).toBe(expected)
-    },
-  )
+  it('is tested with enough pairs', () => {
+    expect(PAIRS.length).toBeGreaterThanOrEqual(MIN_PAIR_COUNT)
+  })
+
+  it.each(PAIRS)('%s: %j -> %j is %s', (_rule, old, next, expected) => {
+    expect(verdict(old, next)).toBe(expected)
+    expectLevels(avroFormat, {
+      previous: parse(old),
+      next: parse(next),
+      isBackward: expected.startsWith('ok |'),
+      isForward: expected.endsWith('| ok'),
+    })
+  })
 
   it('reports the location and the reason', () => {
     const old = record([field(record([], { name: 'Inner' }))])

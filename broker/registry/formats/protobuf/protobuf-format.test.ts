@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { ReferencedSchema } from '../../../serde/schema-source.ts'
+import { expectLevels, MIN_PAIR_COUNT } from '../../testing/expect-levels.ts'
 import { protobufFormat } from './protobuf-format.ts'
 
 const file = (body: string, header = 'syntax = "proto3";') => `${header}\n${body}`
@@ -160,9 +161,21 @@ const OTHER_PAIRS: readonly Pair[] = [
   ],
 ]
 
+const PAIRS = [...TYPE_CHANGES, ...KINDS, ...OTHER_PAIRS]
+
 describe('the compatibility of Protobuf schemas', () => {
-  it.each([...TYPE_CHANGES, ...KINDS, ...OTHER_PAIRS])('%s: %s -> %s is %s', (_rule, old, next, expected) => {
+  it('is tested with enough pairs', () => {
+    expect(PAIRS.length).toBeGreaterThanOrEqual(MIN_PAIR_COUNT)
+  })
+
+  it.each(PAIRS)('%s: %s -> %s is %s', (_rule, old, next, expected) => {
     expect(verdict(old, next)).toBe(expected)
+    expectLevels(protobufFormat, {
+      previous: protobufFormat.parse(old, []),
+      next: protobufFormat.parse(next, []),
+      isBackward: expected.startsWith('ok |'),
+      isForward: expected.endsWith('| ok'),
+    })
   })
 
   it('reports the location and the reason', () => {
