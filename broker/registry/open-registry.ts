@@ -62,7 +62,8 @@ export async function openRegistry({
             throw new RegistryError(42209, error.message, error.headers)
           if (!(error instanceof KafkaError)) throw error
           if (error.errorName === 'MESSAGE_TOO_LARGE') throw new RegistryError(42209, error.message)
-          throw new RegistryError(50001, `The cluster does not respond: ${error.message}`)
+          const code = error.errorName === 'REQUEST_TIMED_OUT' ? 50002 : 50001
+          throw new RegistryError(code, `The cluster does not respond: ${error.message}`)
         }
       },
     }),

@@ -90,6 +90,8 @@ describe('subjects', () => {
     expect(await call('GET', '/subjects/address/versions/1/referencedby')).toHaveLength(1)
     expect(await call('DELETE', '/subjects/address')).toMatchObject({ error_code: 42206 })
     expect(await call('DELETE', '/subjects/customer')).toEqual([1])
+    expect(await call('DELETE', '/subjects/customer')).toMatchObject({ error_code: 40404 })
+    expect(await call('DELETE', '/subjects/customer/versions/1')).toMatchObject({ error_code: 40406 })
     expect(await call('GET', '/subjects/customer/versions')).toMatchObject({ error_code: 40401 })
     expect(await call('GET', '/subjects/customer/versions?deleted=true')).toEqual([1])
     expect(await call('DELETE', '/subjects/customer?permanent=true')).toEqual([1])
@@ -105,6 +107,11 @@ describe('subjects', () => {
     ['POST', '/subjects/a/versions', { schema: '{' }, 42201],
     ['POST', '/subjects/a/versions', { schema: '"int"', schemaType: 'XML' }, 42201],
     ['DELETE', '/subjects/orders-value?permanent=true', undefined, 40405],
+    ['DELETE', '/subjects/orders-value/versions/1?permanent=true', undefined, 40407],
+    ['POST', '/subjects/orders-value/versions', { ...record([id]), id: 77 }, 42207],
+    ['POST', '/subjects/a%0Ab/versions', record([id]), 42208],
+    ['POST', '/subjects/__GLOBAL/versions', record([id]), 42208],
+    ['POST', '/subjects/:.staging:/versions', record([id]), 42208],
     ['GET', '/config/copy', undefined, 40408],
     ['GET', '/mode/copy', undefined, 40409],
     ['PUT', '/config', { compatibility: 'SOMETIMES' }, 42203],
@@ -202,6 +209,36 @@ describe('subjects', () => {
     expect(await call('POST', path, schema('a', 'b'))).toMatchObject({ version: 2 })
   })
 
+  it('find a schema with another order of its attributes only if it is normalized', async () => {
+    await call('POST', '/subjects/ordered/versions', {
+      schemaType: 'JSON',
+      schema: '{"type":"string","title":"a"}',
+    })
+    const reordered = { schemaType: 'JSON', schema: '{"title":"a","type":"string"}' }
+    expect(await call('POST', '/subjects/ordered', reordered)).toMatchObject({ error_code: 40403 })
+    expect(await call('POST', '/subjects/ordered?normalize=true', reordered)).toMatchObject({ version: 1 })
+    await call('PUT', '/config/ordered', { normalize: true })
+    expect(await call('POST', '/subjects/ordered/versions', reordered)).toMatchObject({ version: 1 })
+  })
+
+  it('name the invalid setting of a config', async () => {
+    expect(await call('PUT', '/config/ordered', { compatibilityPolicy: 'LOGICAL' })).toMatchObject({
+      message: expect.stringContaining('compatibilityPolicy'),
+    })
+  })
+
+  it('keep imported ids and versions, but an import cannot replace a schema', async () => {
+    const base = '/contexts/.imported'
+    await call('PUT', `${base}/mode`, { mode: 'IMPORT' })
+    const add = (subject: string, body: object) => call('POST', `${base}/subjects/${subject}/versions`, body)
+    expect(await add('a', { ...record([id]), id: 40, version: 3 })).toMatchObject({ id: 40, version: 3 })
+    expect(await add('b', { ...record([id]), id: 40, version: 1 })).toMatchObject({ id: 40, version: 1 })
+    expect(await add('c', { ...record([note]), id: 40, version: 1 })).toMatchObject({ error_code: 42205 })
+    expect(await add('a', { ...record([note]), id: 41, version: 3 })).toMatchObject({ error_code: 42205 })
+    await call('PUT', `${base}/mode`, { mode: 'READWRITE' })
+    expect(await add('c', record([note]))).toMatchObject({ id: 41 })
+  })
+
   it('lose their mode overrides when a mode is set recursively', async () => {
     await call('PUT', '/mode/lenient', { mode: 'READONLY' })
     expect(await call('POST', '/subjects/lenient/versions', record([id]))).toMatchObject({
@@ -239,6 +276,23 @@ describe('bad input', () => {
     expect(await post(JSON.stringify({ ...record([id]), references }))).toMatchObject({ error_code: 42201 })
     const cyclic = { schemaType: 'PROTOBUF', schema: 'syntax = "proto3"; import "self.proto"; message M {}' }
     expect(await post(JSON.stringify(cyclic))).toMatchObject({ error_code: 42201 })
+  })
+
+  it('includes references that form a cycle', async () => {
+    const base = '/contexts/.cyclic'
+    const file = (name: string, imported: string, version: number) => ({
+      schemaType: 'PROTOBUF',
+      schema: `syntax = "proto3"; import "${imported}.proto"; message ${name.toUpperCase()} {}`,
+      references: [{ name: `${imported}.proto`, subject: imported, version }],
+    })
+    await call('POST', `${base}/subjects/a/versions`, { schemaType: 'PROTOBUF', schema: 'message A {}' })
+    // Version -1 is the latest version, so the second version of `a` would import itself through `b`.
+    expect(await call('POST', `${base}/subjects/b/versions`, file('b', 'a', -1))).toMatchObject({
+      references: [{ subject: 'a', version: 1 }],
+    })
+    expect(await call('POST', `${base}/subjects/a/versions`, file('a', 'b', 1))).toMatchObject({
+      error_code: 42201,
+    })
   })
 
   it('does not include large and recursive schemas', async () => {

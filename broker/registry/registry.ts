@@ -15,7 +15,7 @@ import { hasProperties, withConfiguredExtras } from './schema-extras.ts'
 import { guidOf } from './schema-guid.ts'
 import type { SchemaLog } from './schema-log.ts'
 import { SchemaParser, type SchemaSource } from './schema-parser.ts'
-import { parseSubject, qualifyReferences } from './subject-name.ts'
+import { parseSubject, qualifyReferences, qualifySubject } from './subject-name.ts'
 
 /** A version number. `latest` and `-1` select the latest version. */
 export type VersionText = string
@@ -48,17 +48,18 @@ export class Registry {
 
   /**
    * Adds a version to a subject. If the subject already has the same schema, returns the existing version.
-   * @throws RegistryError 42201, 409, 42205.
+   * @throws RegistryError 42201, 409, 42205, 42207, 42208.
    */
   register(
     subject: string,
     source: SchemaInput,
     { normalize }: { readonly normalize: boolean },
   ): Promise<StoredSchema> {
+    checkSubjectName(subject)
     return this.#log.write((state) => {
       const mode = state.effectiveMode(subject)
       const config = state.effectiveConfig(subject)
-      const input = withConfiguredExtras(source, config)
+      const input = this.#complete(subject, source)
       const parsed = this.#parser.parse({ ...input, subject })
       const isNormalized = normalize || config.normalize === true
       const versions = state.versions(subject, { withDeleted: false })
@@ -66,6 +67,11 @@ export class Registry {
       if (existing !== undefined && (input.id === null || input.id === existing.id))
         return { result: existing, changes: [] }
       checkWritable(subject, mode)
+      if (existing !== undefined && mode !== 'IMPORT')
+        throw new RegistryError(
+          42207,
+          `Schema already registered with id ${existing.id} instead of input id ${input.id}`,
+        )
       if (input.id !== null && mode !== 'IMPORT')
         throw new RegistryError(
           42205,
@@ -83,6 +89,8 @@ export class Registry {
         })
         if (problems.length > 0) throw incompatible(subject, problems, config.compatibilityLevel)
       }
+      if (versions.some((other) => other.version === version))
+        throw new RegistryError(42205, `Version ${version} of ${subject} already has another schema or id.`)
       const stored: StoredSchema = {
         subject,
         version,
@@ -113,7 +121,7 @@ export class Registry {
     const versions = this.state.versions(subject, { withDeleted })
     if (versions.length === 0) throw unknownSubject(subject)
     const config = this.state.effectiveConfig(subject)
-    const input = withConfiguredExtras(source, config)
+    const input = this.#complete(subject, source)
     const isNormalized = normalize || config.normalize === true
     const found = this.#findIdenticalSchema(versions, {
       input,
@@ -179,6 +187,20 @@ export class Registry {
       level: config.compatibilityLevel,
       versions,
     })
+  }
+
+  /**
+   * Adds the configured metadata and rules, and replaces the version -1 of a reference with the latest version. A stored
+   * schema must not change when a subject that it refers to gets a version.
+   */
+  #complete(subject: string, source: SchemaInput): SchemaInput {
+    const { context } = parseSubject(subject)
+    const references = source.references.map((reference) => {
+      if (reference.version !== -1) return reference
+      const versions = this.state.versions(qualifySubject(reference.subject, context), { withDeleted: false })
+      return { ...reference, version: versions.at(-1)?.version ?? -1 }
+    })
+    return withConfiguredExtras({ ...source, references }, this.state.effectiveConfig(subject))
   }
 
   #comparison({ compatibilityPolicy }: RegistryConfig): CompareSchemas<SchemaSource> {
@@ -329,16 +351,23 @@ export class Registry {
     return result
   }
 
-  /** The same schema has the same id in all subjects of a context. */
+  /**
+   * The same schema has the same id in all subjects of a context.
+   * @throws RegistryError 42205 for an imported id that another schema has. Its records would become unreadable.
+   */
   #idFor(
     subject: string,
     { input, parsed }: { readonly input: SchemaInput; readonly parsed: ParsedSchema },
   ): number {
-    if (input.id !== null) return input.id
     const { context } = parseSubject(subject)
-    const all = [...this.state.inContext(context)]
-    const identicalSchema = this.#findIdenticalSchema(all, { input, parsed, isNormalized: false })
-    return identicalSchema?.id ?? this.state.nextId(context)
+    const candidates = [...this.state.inContext(context)].filter(
+      ({ id }) => input.id === null || id === input.id,
+    )
+    const identicalSchema = this.#findIdenticalSchema(candidates, { input, parsed, isNormalized: false })
+    if (identicalSchema !== undefined) return identicalSchema.id
+    if (input.id === null) return this.state.nextId(context)
+    if (candidates.length === 0) return input.id
+    throw new RegistryError(42205, `Overwrite new schema with id ${input.id} is not permitted.`)
   }
 }
 
@@ -366,6 +395,14 @@ function hasSameExtras(stored: StoredSchema, input: SchemaInput): boolean {
 
 function referenceText({ name, subject, version }: Reference): string {
   return `${name} ${subject} ${version}`
+}
+
+/** Confluent's registry reserves these names for its settings. */
+const RESERVED_NAMES: readonly string[] = ['', '__GLOBAL', '__EMPTY']
+
+function checkSubjectName(subject: string): void {
+  if (RESERVED_NAMES.includes(parseSubject(subject).name) || /\p{Cc}/u.test(subject))
+    throw new RegistryError(42208, `The specified subject ${JSON.stringify(subject)} is not valid.`)
 }
 
 function checkWritable(subject: string, mode: string): void {

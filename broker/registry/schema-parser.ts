@@ -90,7 +90,7 @@ export class SchemaParser {
   }
 
   #find({ name, subject, version }: Reference): StoredSchema {
-    const versions = this.#state.versions(subject, { withDeleted: true })
+    const versions = this.#state.versions(subject, { withDeleted: version !== -1 })
     const stored = version === -1 ? versions.at(-1) : versions.find((one) => one.version === version)
     if (stored !== undefined) return stored
     throw new RegistryError(42201, `The reference ${name} does not exist: ${subject}, version ${version}.`)

@@ -27,9 +27,10 @@ export function configRoutes(registry: Registry): readonly HttpRoute[] {
   }
   const write = async (request: HttpRequest, subject: string | null) => {
     const body = ConfigInput.safeParse(await request.json())
-    const { compatibility, ...config } = body.data ?? {}
+    if (!body.success) throw new RegistryError(42203, `Invalid config: ${z.prettifyError(body.error)}`)
+    const { compatibility, ...config } = body.data
     const level = LEVELS.find((known) => known === compatibility?.toUpperCase())
-    if (!body.success || (typeof compatibility === 'string' && level === undefined)) {
+    if (typeof compatibility === 'string' && level === undefined) {
       const problem = `Invalid compatibility level. Valid values are ${LEVELS.join(', ')}`
       throw new RegistryError(42203, problem)
     }
