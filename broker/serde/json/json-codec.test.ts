@@ -1,3 +1,4 @@
+import fc from 'fast-check'
 import { describe, expect, it } from 'vitest'
 import { openJsonCodec } from './json-codec.ts'
 
@@ -22,6 +23,18 @@ describe('the JSON Schema codec', () => {
     const text = '{ "id": 9007199254740993 }'
     expect(codec.decode(Buffer.from(text))).toBe(text)
     expect(codec.encode(text).toString()).toBe(text)
+  })
+
+  it('keeps all digits and characters of any valid value', () => {
+    const items = fc.array(
+      fc.record({ sku: fc.string({ unit: fc.constantFrom('a', 'ü', '😀', '"', '\\', '\n', '\0') }) }),
+    )
+    fc.assert(
+      fc.property(fc.bigInt(-(2n ** 63n), 2n ** 64n), items, (id, list) => {
+        const text = `{"id":${id},"items":${JSON.stringify(list)}}`
+        expect(codec.decode(codec.encode(text))).toBe(text)
+      }),
+    )
   })
 
   it.each([

@@ -80,14 +80,20 @@ describe('the Protobuf codec', () => {
     expect(codec.encode(shown)).toEqual(bytes)
   })
 
+  it('can encode the text of the largest float', () => {
+    const bytes = Buffer.from('001dffff7f7f', 'hex')
+    expect(codec.encode(codec.decode(bytes))).toEqual(bytes)
+  })
+
   it('writes the bytes that protobufjs writes for the same message', () => {
     const { root } = protobuf.parse(
       TEXT.replaceAll(/import .*/g, '').replaceAll(/google\.protobuf\.\w+|Address/g, 'Part'),
     )
     const type = root.lookupType('shop.Parcel')
     const parcel = fc.record({
-      id: fc.integer(),
-      weight: fc.double({ noNaN: true }).filter((value) => !Object.is(value, -0)),
+      id: fc.bigInt(-(2n ** 63n), 2n ** 63n - 1n).map(String),
+      ratio: fc.float().filter((value) => !Object.is(value, -0)),
+      weight: fc.double().filter((value) => !Object.is(value, -0)),
       label: fc.uint8Array(),
       state: fc.constantFrom(0, 1),
       parts: fc.array(fc.record({ sku: fc.string() })),
