@@ -69,6 +69,16 @@ describe('a topic with schema validation', () => {
     await expect.poll(() => send('orders', Buffer.from('{}'))).toBeNull()
   })
 
+  it('uses the id in a header, even if the payload starts like a frame', async () => {
+    await createTopic('headed')
+    const headers = [{ key: '__value_schema_id', value: framed(await register('headed-value', 'Headed')) }]
+    const producer = client.producer()
+    await expect(
+      producer.send({ topic: 'headed', partition: 0, key: null, value: framed(4_711), headers }),
+    ).resolves.toMatchObject({ offset: 0 })
+    await producer.close()
+  })
+
   it('finds subjects by the name of the record', async () => {
     await createTopic('events', 'RecordNameStrategy')
     const id = await register('Clicked', 'Clicked')

@@ -35,6 +35,7 @@ const JSON_SCHEMA = JSON.stringify({
 })
 const PROTO =
   'syntax = "proto3"; package shop; message Other { int32 n = 1; } message Payment { int64 id = 1; string note = 2; }'
+const SINGLE_PROTO = PROTO.replace('message Other { int32 n = 1; } ', '')
 
 let shared: KafkaClient | null = null
 function client(): KafkaClient {
@@ -135,6 +136,26 @@ describe('@platformatic/kafka', () => {
     await stream.close()
     await consumer.close()
   })
+
+  // Its Protobuf payloads have no message indexes, so it cannot read the payloads of other clients.
+  it('PROTOBUF: writes records that Loupe decodes', async () => {
+    const topic = await createTopic('platformatic-protobuf')
+    const id = await register(`${topic}-value`, 'PROTOBUF', SINGLE_PROTO)
+    const registry = new ConfluentSchemaRegistry<Buffer, unknown, Buffer, Buffer>({
+      url: registryUrl(),
+      protobufTypeMapper: () => 'shop.Payment',
+    })
+    const producer = new Producer({
+      clientId: 'wire-test',
+      bootstrapBrokers: bootstrap().split(','),
+      registry,
+    })
+    await producer.send({
+      messages: [{ topic, value: { id: 5, note: 'ü' }, metadata: { schemas: { value: id } } }],
+    })
+    await producer.close()
+    expect(await shownValues(topic)).toMatchObject([{ text: '{"id":"5","note":"ü"}', schemaKey: id }])
+  })
 })
 
 /** The parts of `@kafkajs/confluent-schema-registry` that the test uses. */
@@ -158,7 +179,7 @@ describe('@kafkajs/confluent-schema-registry', () => {
   it.each<readonly [SchemaType, string, string]>([
     ['AVRO', AVRO, '{"id":5,"note":"ü"}'],
     ['JSON', JSON_SCHEMA, '{"id":5,"note":"ü"}'],
-    ['PROTOBUF', PROTO.replace('message Other { int32 n = 1; } ', ''), '{"id":"5","note":"ü"}'],
+    ['PROTOBUF', SINGLE_PROTO, '{"id":"5","note":"ü"}'],
   ])('%s: registers a schema, and encodes and decodes like Loupe', async (type, schema, text) => {
     const registry = openKafkaJsRegistry()
     const topic = await createTopic('kafkajs-schema')
@@ -187,7 +208,10 @@ describe('confluent-kafka for Python', () => {
       '{"id":5,"note":"ü"}',
       '{"id":5,"note":"ü"}',
       '{"id":"5","note":"ü"}',
+      '{"id":5,"note":"ü"}',
+      '{"id":"5","note":"ü"}',
     ])
+    expect(values.slice(3).map(({ schemaKey }) => typeof schemaKey)).toEqual(['string', 'string'])
     const ids = values.map(({ schemaKey }) => Number(schemaKey))
     const payloads = await Promise.all([
       encode(ids[0] ?? 0, null, '{"id":9007199254740993,"note":null}'),

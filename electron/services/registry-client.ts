@@ -35,6 +35,8 @@ const SchemaReply = z.object({
 
 const SubjectVersions = z.array(z.object({ subject: z.string(), version: z.number().int() }))
 
+const ContextIds = z.array(z.object({ context: z.string(), id: z.number().int() }))
+
 const ErrorReply = z.object({ error_code: z.number().int(), message: z.string() })
 
 /** `path` is relative to the URL of the registry, for example `subjects/orders-value/versions`. */
@@ -102,9 +104,13 @@ export class RegistryClient {
     return schema
   }
 
-  /** Returns the versions that have the schema with this id. @throws AppError as `schema`. */
-  versionsOf(id: number): Promise<readonly SubjectVersion[]> {
-    return this.request(SubjectVersions, { path: `schemas/ids/${id}/versions` })
+  /** Returns the versions that have the schema with this id or GUID. @throws AppError as `schema`. */
+  async versionsOf(key: SchemaKey): Promise<readonly SubjectVersion[]> {
+    if (typeof key === 'number') return this.request(SubjectVersions, { path: `schemas/ids/${key}/versions` })
+    const [first] = await this.request(ContextIds, { path: `schemas/guids/${key}/ids` })
+    if (first === undefined) return []
+    const subject = encodeURIComponent(`:${first.context}:`)
+    return this.request(SubjectVersions, { path: `schemas/ids/${first.id}/versions?subject=${subject}` })
   }
 
   async #load(key: SchemaKey): Promise<SchemaText> {

@@ -25,20 +25,22 @@ export type SchemaText = { readonly key: SchemaKey } & (
 /** The name suffix of the headers that contain a schema id. */
 const HEADER_MARK = Buffer.from('_schema_id')
 
-/** Returns null for a payload without the id of a schema. */
+/**
+ * Returns null for a payload without the id of a schema. A header comes first, as in Confluent's deserializers: Avro data
+ * without a frame often starts with 0 or 1.
+ */
 export function findSchemaPayload(record: RecordView, part: PayloadPart): SchemaPayload | null {
   const bytes = part === 'key' ? record.key() : record.value()
-  if (bytes === null || bytes.length === 0) return null
+  if (bytes === null) return null
+  const inHeader = hasSchemaHeader(record) ? findByHeader(record, part, bytes) : null
+  if (inHeader !== null) return inHeader
   const frame = (bytes[0] ?? 0) > 1 ? null : readSchemaFrame(bytes)
-  if (frame !== null)
-    return {
-      key: frame.key,
-      bytes: bytes.subarray(frame.sizeBytes),
-      shownBytes: bytes,
-      isInHeader: false,
-    }
-  if (!hasSchemaHeader(record)) return null
-  const header = record.headers().find(({ key }) => key === SCHEMA_HEADERS[part])?.value ?? null
+  if (frame === null) return null
+  return { key: frame.key, bytes: bytes.subarray(frame.sizeBytes), shownBytes: bytes, isInHeader: false }
+}
+
+function findByHeader(record: RecordView, part: PayloadPart, bytes: Buffer): SchemaPayload | null {
+  const header = record.headers().findLast(({ key }) => key === SCHEMA_HEADERS[part])?.value ?? null
   const headerFrame = header === null ? null : readSchemaFrame(header)
   if (header === null || headerFrame === null) return null
   // For Protobuf, the message indexes are in the header too.

@@ -22,10 +22,12 @@ const SECOND = {
   ...FIRST,
   fields: [...FIRST.fields, { name: 'note', type: ['null', 'string'], default: null }],
 }
+const ZERO_TEXT = '{"id":0,"amount":1234.56}'
 const PROTO = 'syntax = "proto3"; package shop; message Parcel { int64 id = 1; string city = 2; }'
 
 let cluster: RunningCluster
 let client: KafkaClient
+let guid = ''
 let records: ReturnType<typeof createRecordsService>
 const context = { signal: new AbortController().signal }
 
@@ -77,6 +79,17 @@ beforeAll(async () => {
   // The schema can be in a header.
   const headers = [{ key: '__value_schema_id', value: valid.subarray(0, 5) }]
   await producer.send({ topic: 'payments', partition: 0, key: null, value: valid.subarray(5), headers })
+  const registered = await fetch(`${cluster.schemaRegistry}/schemas/ids/1`)
+  guid = ((await registered.json()) as { guid: string }).guid
+  const guidFrame = Buffer.from(`01${guid.replaceAll('-', '')}`, 'hex')
+  await producer.send({
+    topic: 'payments',
+    partition: 0,
+    key: null,
+    // The id 0 is a zero byte, so this payload starts like a frame.
+    value: openSchemaCodec({ ...avro(FIRST), references: [] }).encode(ZERO_TEXT),
+    headers: [{ key: '__value_schema_id', value: guidFrame }],
+  })
   await producer.close()
 })
 
@@ -138,6 +151,7 @@ describe('payloads with a schema', () => {
         { kind: 'binary', text: '00 00 00 12 67 78', undecodedReason: /no schema with the id 4711/ },
         { kind: 'binary', undecodedReason: /ends before all fields/ },
         { kind: 'json', text: FIRST_TEXT, schemaKey: 1 },
+        { kind: 'json', text: ZERO_TEXT, schemaKey: guid },
       ].map((row) =>
         row.undecodedReason === undefined
           ? row
@@ -180,6 +194,7 @@ describe('payloads with a schema', () => {
       schema: { key: 4_711, type: null },
     })
     expect((await get(6)).value.schema).toMatchObject({ key: 1, isInHeader: true })
+    expect((await get(7)).value.schema).toMatchObject({ key: guid, subject: 'payments-value', version: 1 })
   })
 
   it('are produced with identical bytes, and errors include their position', async () => {
@@ -209,6 +224,7 @@ describe('payloads with a schema', () => {
       'binary',
       'binary',
       'json',
+      'binary',
       'binary',
       'binary',
       'binary',

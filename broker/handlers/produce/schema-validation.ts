@@ -122,10 +122,9 @@ function schemaKeysOf(
 }
 
 function schemaKeyOf(view: RecordView, part: 'key' | 'value', payload: Buffer): SchemaKey | null {
-  const frame = readSchemaFrame(payload)
-  if (frame !== null) return frame.key
+  // A header comes first, because a payload without a frame can start like one.
   const header = view.headers().findLast(({ key }) => key === SCHEMA_HEADERS[part])?.value
-  return header ? (readSchemaFrame(header)?.key ?? null) : null
+  return readSchemaFrame(header ?? payload)?.key ?? null
 }
 
 function subjectName(

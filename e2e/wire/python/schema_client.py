@@ -1,13 +1,13 @@
 """The serializers of confluent-kafka. Arguments: bootstrap servers, URL of the schema registry, topic.
 
-Produces one record each with Avro, JSON Schema and Protobuf. With three payloads as hex digits, decodes them instead and
-prints their ids.
+Produces one record each with Avro, JSON Schema and Protobuf, then Avro and Protobuf with a GUID in a header. With three
+payloads as hex digits, decodes them instead and prints their ids.
 """
 
 import sys
 
 from confluent_kafka import Producer
-from confluent_kafka.schema_registry import SchemaRegistryClient
+from confluent_kafka.schema_registry import SchemaRegistryClient, header_schema_id_serializer
 from confluent_kafka.schema_registry.avro import AvroDeserializer, AvroSerializer
 from confluent_kafka.schema_registry.json_schema import JSONDeserializer, JSONSerializer
 from confluent_kafka.schema_registry.protobuf import ProtobufDeserializer, ProtobufSerializer
@@ -59,6 +59,14 @@ def main():
         (ProtobufSerializer(payment, registry, {"use.deprecated.format": False}), payment(**value), "-protobuf"),
     ]:
         producer.produce(topic, serialize(record, context(subject)), partition=0)
+    in_header = {"schema.id.serializer": header_schema_id_serializer}
+    for serialize, record, subject in [
+        (AvroSerializer(registry, AVRO, conf=in_header), value, ""),
+        (ProtobufSerializer(payment, registry, {"use.deprecated.format": False, **in_header}), payment(**value), "-protobuf"),
+    ]:
+        headers = []
+        payload = serialize(record, SerializationContext(f"{topic}{subject}", MessageField.VALUE, headers))
+        producer.produce(topic, payload, partition=0, headers=headers)
     producer.flush()
     print("produced")
 

@@ -80,7 +80,7 @@ async function describeSchema(
   const unknownSchema = { key, isInHeader, type: null, subject: null, version: null, message: null }
   if ('reason' in decoder) return unknownSchema
   // The payload is still useful if the subject lookup fails.
-  const versions = typeof key === 'number' ? await schemas?.registry.versionsOf(key).catch(() => []) : []
+  const versions = await schemas?.registry.versionsOf(key).catch(() => [])
   const subjectVersion = versions?.findLast(({ subject }) => subject === `${topic}-${part}`) ?? versions?.[0]
   return {
     ...unknownSchema,
