@@ -6,6 +6,9 @@ import { ConnectionId, GroupId } from './values.ts'
 /** Maximum number of characters of a schema. */
 export const MAX_SCHEMA_CHARACTERS = 2_000_000
 
+/** Maximum number of topics that are searched for the ids of a subject whose name contains no topic. */
+export const MAX_SAMPLED_TOPICS = 100
+
 export const SchemaType = z.enum(['AVRO', 'JSON', 'PROTOBUF'])
 export type SchemaType = z.infer<typeof SchemaType>
 
@@ -56,7 +59,7 @@ export const SubjectDetails = z.object({
   compatibility: CompatibilityLevel,
   /** True when the subject has no level of its own and uses the level of the registry. */
   isCompatibilityInherited: z.boolean(),
-  /** Topics that use this subject according to TopicNameStrategy (`TOPIC-key` or `TOPIC-value`). */
+  /** The topic in the name of this subject: `TOPIC-key`, `TOPIC-value` or `TOPIC-RECORD`. */
   topics: z.array(z.string()),
   /** Number of schemas that refer to the latest version. */
   referencedByCount: z.number().int(),

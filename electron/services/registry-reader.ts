@@ -28,6 +28,7 @@ const MAX_CACHED_CHARACTERS = 64 * 1_024 * 1_024
 const VersionReply = z.object({
   version: z.number().int(),
   id: z.number().int(),
+  guid: z.string().nullish(),
   schema: z.string(),
   schemaType: SchemaType.default('AVRO'),
   references: z
@@ -46,6 +47,8 @@ const ConfigReply = z
 export interface RegisteredVersion {
   readonly version: number
   readonly id: number
+  /** Null if the registry has no GUIDs. */
+  readonly guid: string | null
   readonly type: SchemaType
   readonly text: string
   readonly references: readonly SchemaReference[]
@@ -214,11 +217,12 @@ export class RegistryReader {
 
 function versionOf(
   subject: string,
-  { version, id, schema, schemaType, references }: z.output<typeof VersionReply>,
+  { version, id, guid, schema, schemaType, references }: z.output<typeof VersionReply>,
 ): RegisteredVersion {
   return {
     version,
     id,
+    guid: guid ?? null,
     type: schemaType,
     text: schema,
     references: qualifyReferences(references ?? [], subject),

@@ -39,11 +39,14 @@ afterAll(async () => {
   fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
-async function connect(schemaRegistry: string | null): Promise<ConnectionId> {
+async function connect(
+  schemaRegistry: string | null,
+  bootstrapServers = cluster.bootstrap,
+): Promise<ConnectionId> {
   const saved = await connections.service.save(
     {
       name: `registry ${schemaRegistry}`,
-      bootstrapServers: cluster.bootstrap,
+      bootstrapServers,
       color: 1,
       environment: 'development',
       guard: 'open',
@@ -226,5 +229,41 @@ describe('the area schemas', () => {
     await expect(
       schemas.sample({ connectionId, topic: 'customers', type: 'AVRO' }, context()),
     ).rejects.toMatchObject({ code: 'not-found' })
+  })
+
+  it('finds the topics and records of subjects that are named after a record, also by GUID', async () => {
+    await client().createTopics([{ name: 'events', partitionCount: 1, replicationFactor: 1 }])
+    const producer = connections.client(connectionId).producer()
+    const sendWithGuid = async (subject: string, schema: SchemaText, text: string) => {
+      await register(subject, schema)
+      const response = await fetch(`${cluster.schemaRegistry}/subjects/${subject}/versions/1`)
+      const { guid } = (await response.json()) as { guid: string } // the documented response
+      const frame = Buffer.from(`01${guid.replaceAll('-', '')}`, 'hex')
+      const value = openSchemaCodec({ ...schema, references: [] }).encode(text)
+      const headers = [{ key: '__value_schema_id', value: frame }]
+      await producer.send({ topic: 'events', partition: 0, key: Buffer.from('k'), value, headers })
+    }
+    await sendWithGuid('Opened', record('Opened', id, note), '{"id":1,"note":"a"}')
+    await sendWithGuid('events-Closed', record('Closed', zip), '{"zip":"8001"}')
+    await producer.close()
+    await client().alterGroupOffsets('audit', [{ topic: 'events', partition: 0, offset: 0 }])
+    // A new address has a new client, without the sample of earlier tests.
+    const fresh = await connect(
+      `${cluster.schemaRegistry}/`,
+      cluster.bootstrap.replace('127.0.0.1', 'localhost'),
+    )
+    for (const subject of ['Opened', 'events-Closed'])
+      await expect(schemas.usage({ connectionId: fresh, subject }, context())).resolves.toMatchObject({
+        topics: ['events'],
+        groups: [{ groupId: 'audit', lagRecords: 2, versions: [{ version: 1, records: 1 }] }],
+      })
+    const input = { connectionId: fresh, subject: 'Opened', draft: record('Opened', id), recordCount: 10 }
+    const results: DraftImpact[] = []
+    for await (const result of schemas.impact(input, context())) results.push(result)
+    expect(results.at(-1)).toMatchObject({
+      readRecords: 1,
+      failedRecords: 0,
+      fields: [{ path: 'note', effect: 'lost', records: 1 }],
+    })
   })
 })

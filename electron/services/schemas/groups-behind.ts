@@ -7,7 +7,8 @@ import { GroupId } from '#contract/values'
 import { type GroupWithOffsets, lagAt, readGroupsWithOffsets } from '../group-offsets.ts'
 import { inParallel } from '../in-parallel.ts'
 import { partitionKey, readEndOffsets } from '../read-offsets.ts'
-import { payloadOf } from './newest-payloads.ts'
+import { payloadsOf } from './newest-payloads.ts'
+import type { TopicUses } from './topic-uses.ts'
 import { estimateVersions, planSamples, type Sample, type UnreadRange } from './unread-versions.ts'
 
 /** Maximum number of records that are read in parallel. */
@@ -16,13 +17,9 @@ const MAX_PARALLEL_READS = 8
 /** Maximum time to read one record. A record that cannot be read is left out of the estimate. */
 const READ_TIMEOUT_MS = 3_000
 
-export interface GroupsBehindOptions {
+export interface GroupsBehindOptions extends TopicUses {
   readonly client: KafkaClient
   readonly runtime: { readonly clock: Clock; readonly random: Random }
-  readonly topics: readonly string[]
-  /** Whether the key or the value uses the schema. */
-  readonly part: 'key' | 'value'
-  readonly versionsById: ReadonlyMap<number, number>
   readonly signal: AbortSignal
 }
 
@@ -88,7 +85,7 @@ async function readLags(
 /** The version is null if the record does not use this subject, or if there is no record at the offset. */
 async function readSample(
   place: Omit<Sample, 'version'>,
-  { client, runtime, part, versionsById, signal }: GroupsBehindOptions,
+  { client, runtime, part, versionsByKey, signal }: GroupsBehindOptions,
 ): Promise<Sample> {
   const address = { ...place, topicId: null }
   const found = await readRecord(client, address, { runtime, signal, timeoutMs: READ_TIMEOUT_MS }).catch(
@@ -98,7 +95,8 @@ async function readSample(
     },
   )
   if (found === null) return { ...place, version: null }
-  const schemaKey = payloadOf(found.record, part)?.schemaKey ?? null
-  const version = typeof schemaKey === 'number' ? versionsById.get(schemaKey) : undefined
-  return { ...place, version: version ?? null }
+  const [version = null] = payloadsOf(found.record, part).flatMap(({ schemaKey }) =>
+    schemaKey === null ? [] : (versionsByKey.get(schemaKey) ?? []),
+  )
+  return { ...place, version }
 }

@@ -4,8 +4,9 @@ import { ChangeNotifier } from '#broker/base/change-notifier'
 import type { Clock } from '#broker/base/clock'
 import type { Random } from '#broker/base/random'
 import { MIB } from '#broker/base/units'
-import { readSchemaFrame, SCHEMA_HEADERS, type SchemaKey } from '#broker/serde/schema-frame'
+import type { SchemaKey } from '#broker/serde/schema-frame'
 import { AppError } from '#contract/errors'
+import { findSchemaPayload, type PayloadPart } from '../schema-payload.ts'
 
 /** Maximum time that a leader waits for records. */
 const FETCH_WAIT_MS = 100
@@ -28,7 +29,8 @@ export interface NewestPayloadsOptions {
   readonly client: KafkaClient
   readonly runtime: { readonly clock: Clock; readonly random: Random }
   readonly topic: string
-  readonly part: 'key' | 'value'
+  /** Null reads keys and values. */
+  readonly part: PayloadPart | null
   /** Maximum number of records, divided evenly among the partitions. */
   readonly recordCount: number
   readonly signal: AbortSignal
@@ -89,13 +91,12 @@ export async function* readNewestPayloads(
 type Partitions = Set<ReturnType<RecordReader['open']>>
 
 /** Reads the records that have arrived. Removes partitions that are read completely. */
-function readPart(open: Partitions, part: 'key' | 'value'): readonly RecordPayload[] {
+function readPart(open: Partitions, part: PayloadPart | null): readonly RecordPayload[] {
   const payloads: RecordPayload[] = []
   let sizeBytes = 0
   for (const partition of open) {
     partition.read((record) => {
-      const payload = payloadOf(record, part)
-      if (payload !== null) {
+      for (const payload of payloadsOf(record, part)) {
         payloads.push(payload)
         sizeBytes += payload.bytes.length
       }
@@ -107,13 +108,15 @@ function readPart(open: Partitions, part: 'key' | 'value'): readonly RecordPaylo
   return payloads
 }
 
-/** Returns the id of the schema of a record, and the bytes after it. Null without a key or value. */
-export function payloadOf(record: RecordView, part: 'key' | 'value'): RecordPayload | null {
+/** Returns the key or the value of a record, or both if `part` is null. Leaves out a null key or value. */
+export function payloadsOf(record: RecordView, part: PayloadPart | null): readonly RecordPayload[] {
+  const parts: readonly PayloadPart[] = part === null ? ['value', 'key'] : [part]
+  return parts.flatMap((one) => payloadOf(record, one) ?? [])
+}
+
+function payloadOf(record: RecordView, part: PayloadPart): RecordPayload | null {
+  const found = findSchemaPayload(record, part)
+  if (found !== null) return { schemaKey: found.key, bytes: found.bytes }
   const bytes = part === 'key' ? record.key() : record.value()
-  if (bytes === null) return null
-  const header = record.headers().findLast(({ key }) => key === SCHEMA_HEADERS[part])?.value
-  const inHeader = header ? readSchemaFrame(header) : null
-  if (inHeader !== null) return { schemaKey: inHeader.key, bytes }
-  const frame = readSchemaFrame(bytes)
-  return { schemaKey: frame?.key ?? null, bytes: bytes.subarray(frame?.sizeBytes ?? 0) }
+  return bytes === null ? null : { schemaKey: null, bytes }
 }

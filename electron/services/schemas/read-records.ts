@@ -9,6 +9,7 @@ import type { DraftImpact } from '#contract/schemas'
 import type { SchemaDecoders } from '../schema-decoders.ts'
 import type { ImpactCounter } from './draft-impact.ts'
 import { readNewestPayloads } from './newest-payloads.ts'
+import type { TopicUses } from './topic-uses.ts'
 
 /** Time between two results. */
 const RESULT_INTERVAL_MS = 200
@@ -16,10 +17,8 @@ const RESULT_INTERVAL_MS = 200
 /** Number of records from which a schema is inferred. */
 const SAMPLE_RECORDS = 200
 
-export interface ImpactRead {
+export interface ImpactRead extends TopicUses {
   readonly client: KafkaClient
-  readonly subject: string
-  readonly topics: readonly string[]
   readonly recordCount: number
   readonly signal: AbortSignal
 }
@@ -27,21 +26,23 @@ export interface ImpactRead {
 /** Yields a partial result several times per second, then the final result. */
 export async function* readImpact(
   counter: ImpactCounter,
-  { client, subject, topics, recordCount, signal }: ImpactRead,
+  { client, topics, part, versionsByKey, recordCount, signal }: ImpactRead,
 ): AsyncGenerator<DraftImpact> {
   const { clock } = systemRuntime
   let shownMs = clock.monotonicMs()
   for (const topic of topics) {
-    const parts = readNewestPayloads({
+    const chunks = readNewestPayloads({
       client,
       runtime: systemRuntime,
       topic,
-      part: subject.endsWith('-key') ? 'key' : 'value',
+      part,
       recordCount: Math.ceil(recordCount / topics.length),
       signal,
     })
-    for await (const part of parts)
-      for (const payload of part) {
+    for await (const chunk of chunks)
+      for (const payload of chunk) {
+        const isOwn = payload.schemaKey !== null && versionsByKey.has(payload.schemaKey)
+        if (part === null && !isOwn) continue
         await counter.add(payload)
         if (clock.monotonicMs() - shownMs < RESULT_INTERVAL_MS) continue
         yield counter.result(topics)

@@ -16,8 +16,9 @@ import { createReaderCache } from './reader-cache.ts'
 import { schemaFromValues } from './sample-schema.ts'
 import type { SchemaCall, schemasContract } from './schemas-contract.ts'
 import { searchSubjects } from './search-subjects.ts'
-import { readDetails, topicsBySubject } from './subject-details.ts'
+import { readDetails } from './subject-details.ts'
 import { readUsage } from './subject-usage.ts'
+import { findTopicUses, topicsBySubject } from './topic-uses.ts'
 
 type SchemaReader = ImplementsArea<typeof schemasContract.schemas>
 type Check = Awaited<ReturnType<SchemaReader['check']>>
@@ -48,25 +49,21 @@ export function createSchemaReader(clientFor: (address: ClusterAddress) => Kafka
     },
     check: async ({ input, ...address }, { signal }) => checkDraft(readerFor(address), input, signal),
     search: ({ input, ...address }, { signal }) => searchSubjects(readerFor(address), input.text, signal),
-    usage: async ({ input, ...address }, { signal }) => {
-      const client = clientFor(address)
-      const topicsOf = await topicsBySubject(client, [input.subject], signal)
-      return readUsage(input.subject, {
+    usage: async ({ input, ...address }, { signal }) =>
+      readUsage(input.subject, {
         reader: readerFor(address),
-        client,
+        client: clientFor(address),
         runtime: systemRuntime,
-        topics: topicsOf(input.subject),
         signal,
-      })
-    },
+      }),
     impact: async function* ({ input, ...address }, { signal }) {
       const reader = readerFor(address)
       const decoders = decodersFor(address)
       assert(decoders !== null, 'a connection with a reader has a registry')
       const client = clientFor(address)
       const counter = new ImpactCounter(await parseSchema(reader, input.draft), decoders)
-      const topicsOf = await topicsBySubject(client, [input.subject], signal)
-      yield* readImpact(counter, { ...input, client, topics: topicsOf(input.subject), signal })
+      const uses = await findTopicUses(input.subject, { client, reader, signal })
+      yield* readImpact(counter, { ...uses, client, recordCount: input.recordCount, signal })
     },
     sample: async ({ input, ...address }, { signal }) => {
       const client = clientFor(address)
@@ -84,7 +81,7 @@ async function readVersions(reader: RegistryReader, subject: string, signal: Abo
   ])
   if (all.length === 0) throw new AppError('not-found', `The subject ${subject} does not exist.`)
   const versions = await reader.versions(subject, all.toReversed())
-  return versions.map(({ references, ...version }) => ({
+  return versions.map(({ references, guid: _guid, ...version }) => ({
     ...version,
     references: [...references],
     isDeleted: !active.includes(version.version),

@@ -1,5 +1,4 @@
 /** Reads the rows of the subject list. A subject that cannot be read has an error in its row. */
-import type { KafkaClient } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import type { CompatibilityLevel, SubjectDetails } from '#contract/schemas'
@@ -108,30 +107,4 @@ async function findProblem(reader: RegistryReader, version: RegisteredVersion): 
 
 function isUnreachable(error: unknown): boolean {
   return error instanceof AppError && (error.code === 'not-connected' || error.code === 'timeout')
-}
-
-/** Finds the topics with these subjects by the default naming strategy. */
-export async function topicsBySubject(
-  client: KafkaClient,
-  subjects: readonly string[],
-  signal: AbortSignal,
-): Promise<(subject: string) => readonly string[]> {
-  const names = [...new Set(subjects.flatMap((subject) => topicOf(subject) ?? []))]
-  // If the cluster does not respond, the subjects are listed without their topics.
-  const topics =
-    names.length === 0
-      ? null
-      : await client.metadata({ topics: names, fresh: true, signal }).then(
-          (metadata) => metadata.topics,
-          () => null,
-        )
-  return (subject) => {
-    const topic = topicOf(subject)
-    return topic !== null && topics?.get(topic)?.error === null ? [topic] : []
-  }
-}
-
-/** The topic in a subject name such as `orders-value` or `:.staging:orders-value`. */
-function topicOf(subject: string): string | null {
-  return /^(?::\.[^:]*:)?(.+)-(?:key|value)$/s.exec(subject)?.[1] ?? null
 }

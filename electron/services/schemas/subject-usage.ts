@@ -5,6 +5,7 @@ import type { schemas } from '#contract/schemas'
 import { inParallel } from '../in-parallel.ts'
 import { orNull, type RegistryReader } from '../registry-reader.ts'
 import { type GroupsBehindOptions, readGroupsBehind } from './groups-behind.ts'
+import { findTopicUses } from './topic-uses.ts'
 
 /** Maximum number of parallel requests for references. */
 const MAX_PARALLEL_REQUESTS = 8
@@ -13,32 +14,27 @@ type Usage = z.output<typeof schemas.usage.output>
 
 export interface UsageOptions extends Pick<GroupsBehindOptions, 'client' | 'runtime' | 'signal'> {
   readonly reader: RegistryReader
-  readonly topics: readonly string[]
 }
 
 /** @throws AppError not-found. */
 export async function readUsage(subject: string, options: UsageOptions): Promise<Usage> {
-  const { reader, topics, signal } = options
+  const { reader, signal } = options
   const [active, all] = await Promise.all([
     reader.versionNumbers(subject, { withDeleted: false, signal }),
     reader.versionNumbers(subject, { withDeleted: true, signal }),
   ])
   const latest = active.at(-1) ?? all.at(-1)
   if (latest === undefined) throw new AppError('not-found', `The subject ${subject} does not exist.`)
-  const [{ references }, referencedBy, versions] = await Promise.all([
+  const [{ references }, referencedBy, uses] = await Promise.all([
     reader.version(subject, latest),
     readReferencedBy(reader, { subject, versions: active, signal }),
-    reader.versions(subject, all),
+    findTopicUses(subject, options),
   ])
   return {
     references: [...references],
     referencedBy,
-    topics: [...topics],
-    groups: await readGroupsBehind({
-      ...options,
-      part: subject.endsWith('-key') ? 'key' : 'value',
-      versionsById: new Map(versions.map(({ id, version }) => [id, version])),
-    }),
+    topics: [...uses.topics],
+    groups: await readGroupsBehind({ ...options, ...uses }),
   }
 }
 

@@ -103,7 +103,7 @@ interface UsersProps {
 
 function Users({ topics, references, groups }: UsersProps) {
   if (topics.length === 0 && references.length === 0)
-    return <StateDot tone="good" label="No topic and no other schema uses this." />
+    return <StateDot tone="good" label="No topic and no other schema was found that uses this." />
   return (
     <ul className="schema-users" aria-label="Still used by">
       {references.length > 0 && (
@@ -113,7 +113,7 @@ function Users({ topics, references, groups }: UsersProps) {
       )}
       {topics.length > 0 && (
         <User tone="notice" names={topics}>
-          {plural(topics.length, 'topic')} with this name
+          {plural(topics.length, 'topic')} with this schema
         </User>
       )}
       {groups.length > 0 && (

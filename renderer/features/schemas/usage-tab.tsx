@@ -1,4 +1,5 @@
 import type { UseQueryResult } from '@tanstack/react-query'
+import { MAX_SAMPLED_TOPICS } from '#contract/schemas'
 import { TopicLink } from '../../domain/topic-link.tsx'
 import { PageScroll } from '../../ui/page.tsx'
 import { GroupImpact } from './evolve/group-impact.tsx'
@@ -14,7 +15,7 @@ export function UsageTab({ usage }: { readonly usage: UseQueryResult<SubjectUsag
       <div className="usage-columns">
         <UsageList
           title="Topics"
-          empty="No topic has this name. Other naming strategies are possible, so topics may still use the schema."
+          empty={`No topic was found. Loupe looks for a topic in the name of the subject. For a subject that is named after its record, it reads the newest records of up to ${MAX_SAMPLED_TOPICS} topics.`}
         >
           {topics.map((name) => (
             <tr key={name}>
