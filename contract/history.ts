@@ -70,6 +70,12 @@ export type GroupFigures = z.infer<typeof GroupFigures>
 
 /** The `history` service. */
 export const history = {
+  storageProblem: query({
+    doc: 'The reason why the last sample was not stored, for example a full disk. Null if it was stored.',
+    input: z.object({}),
+    output: z.string().nullable(),
+    errors: [],
+  }),
   groups: query({
     doc: 'The current lag and rates of all groups of a connection, largest lag first. Empty until the first samples exist.',
     input: z.object({ connectionId: ConnectionId }),

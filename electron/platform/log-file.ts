@@ -27,7 +27,11 @@ export function openAppLogger(dataDirectory: string, nowMs: () => number): Logge
     level: 'info',
     nowMs,
     sink: (record) => {
-      write(record)
+      try {
+        write(record)
+      } catch {
+        // A full disk causes warnings, and they must not end the app. The line is lost.
+      }
       if (record.level === 'error')
         process.stderr.write(`loupe: ${record.message} ${JSON.stringify(record.fields)}\n`)
     },

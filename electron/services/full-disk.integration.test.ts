@@ -52,6 +52,7 @@ describe.runIf(disk !== null)('a full disk', () => {
     for (let index = 1; index <= MAX_SAMPLES && failure === null; index += 1)
       await add(index).catch((error: unknown) => (failure = error))
     expect(String(failure)).toMatch(/space|full|disk|write/i)
+    expect(store.storageProblem).toBe('The disk with the data of Loupe is full.')
     const snapshots = new Snapshots({ database, clock: systemRuntime.clock, logger: silentLogger })
     const group = { connectionId: CONNECTION, groupId: 'billing' }
     const offsets = [{ topic: 'orders', partition: 0, offset: 4, metadata: 'm' }]
@@ -59,5 +60,29 @@ describe.runIf(disk !== null)('a full disk', () => {
     expect(await snapshots.offsetsOf(group, id)).toEqual(offsets)
     fs.rmSync(filler)
     await expect.poll(() => add(MAX_SAMPLES + 1).then(() => 'stored', String)).toBe('stored')
+    expect(store.storageProblem).toBeNull()
+  })
+
+  it('keeps the samples if the hourly cleanup or the start of the app fails', async () => {
+    const countSamples = async () =>
+      (await database.run('SELECT count(*) AS count FROM history_partitions'))[0]
+    const before = await countSamples()
+    const filler = path.join(dataDirectory, 'filler')
+    const fill = () => expect(() => fs.writeFileSync(filler, Buffer.alloc(20_000_000))).toThrow('ENOSPC')
+    fill()
+    await expect(new HistoryStore(database).tidy(0)).rejects.toThrow(/space/)
+    fs.rmSync(filler)
+    expect(await countSamples()).toEqual(before)
+    await database.close()
+    fill()
+    const updated = new Database({
+      dataDirectory,
+      logger: silentLogger,
+      schema: 'CREATE TABLE added (a INTEGER)',
+    })
+    await expect(updated.run('SELECT 1')).rejects.toThrow(/space/)
+    fs.rmSync(filler)
+    expect(await updated.run('SELECT count(*) AS count FROM history_partitions')).toEqual([before])
+    await updated.close()
   })
 })

@@ -16,6 +16,9 @@ const BLOCK_SIZE = { default_block_size: '65536' } as const
 
 const CANCEL_CHECK_MS = 50
 
+/** After such an error, DuckDB refuses all statements until the file is opened again. */
+const FATAL_ERROR = /FATAL Error|database has been invalidated/
+
 export type SqlValue = string | number | null
 export type SqlRow = Readonly<Record<string, unknown>>
 
@@ -23,6 +26,8 @@ interface OpenDatabase {
   readonly instance: DuckDB.DuckDBInstance
   readonly connection: DuckDB.DuckDBConnection
   readonly scanConnection: DuckDB.DuckDBConnection
+  /** The statements in progress. The connections must stay open until they end. */
+  readonly running: Set<Promise<unknown>>
 }
 
 export interface DatabaseOptions {
@@ -34,10 +39,16 @@ export interface DatabaseOptions {
   readonly load?: () => Promise<typeof DuckDB>
 }
 
+/** DuckDB has no error codes, but it quotes the message of the operating system. */
+export function isDiskFull(error: unknown): boolean {
+  return /no space left|not enough space|quota exceeded/i.test(describeError(error))
+}
+
 export class Database {
   readonly #options: DatabaseOptions
   readonly #file: string
   #opening: Promise<OpenDatabase> | null = null
+  #closing: Promise<void> = Promise.resolve()
   #lastScan: Promise<unknown> = Promise.resolve()
 
   constructor(options: DatabaseOptions) {
@@ -46,10 +57,10 @@ export class Database {
   }
 
   /** Runs a statement with the parameters `$1`, `$2` and returns its rows. @throws AppError unsupported. */
-  async run(sql: string, values: readonly SqlValue[] = []): Promise<readonly SqlRow[]> {
-    const { connection } = await this.#open()
-    const reader = await connection.runAndReadAll(sql, [...values])
-    return reader.getRowObjects()
+  run(sql: string, values: readonly SqlValue[] = []): Promise<readonly SqlRow[]> {
+    return this.#use(async ({ connection }) =>
+      (await connection.runAndReadAll(sql, [...values])).getRowObjects(),
+    )
   }
 
   /**
@@ -57,8 +68,7 @@ export class Database {
    * queries run one at a time, because each one occupies a thread that Node.js also needs for files and DNS.
    */
   scan(sql: string, values: readonly SqlValue[] = [], signal?: AbortSignal): Promise<readonly SqlRow[]> {
-    const result = this.#lastScan.then(async () => {
-      const { scanConnection: connection } = await this.#open()
+    const read = async ({ scanConnection: connection }: OpenDatabase) => {
       // DuckDB ignores an interrupt before the query has started, so a listener is not enough.
       const timer = setInterval(() => signal?.aborted && connection.interrupt(), CANCEL_CHECK_MS)
       try {
@@ -72,7 +82,8 @@ export class Database {
       } finally {
         clearInterval(timer)
       }
-    })
+    }
+    const result = this.#lastScan.then(() => this.#use(read))
     this.#lastScan = result.catch(() => null) // the caller receives the error
     return result
   }
@@ -81,43 +92,63 @@ export class Database {
    * Adds rows to a table, much faster than `INSERT`. Numbers are converted to the types of the columns.
    * @throws AppError unsupported.
    */
-  async append(table: string, rows: readonly (readonly SqlValue[])[]): Promise<void> {
-    const { connection } = await this.#open()
-    const appender = await connection.createAppender(table)
-    try {
-      for (const row of rows) {
-        for (const value of row) {
-          if (value === null) appender.appendNull()
-          else if (typeof value === 'string') appender.appendVarchar(value)
-          else appender.appendDouble(value)
+  append(table: string, rows: readonly (readonly SqlValue[])[]): Promise<void> {
+    return this.#use(async ({ connection }) => {
+      const appender = await connection.createAppender(table)
+      try {
+        for (const row of rows) {
+          for (const value of row) {
+            if (value === null) appender.appendNull()
+            else if (typeof value === 'string') appender.appendVarchar(value)
+            else appender.appendDouble(value)
+          }
+          appender.endRow()
         }
-        appender.endRow()
+      } finally {
+        appender.closeSync()
       }
-    } finally {
-      appender.closeSync()
-    }
+    })
   }
 
   async close(): Promise<void> {
     await this.#lastScan
+    await this.#closing
     const openDatabase = await this.#opening?.catch(() => null)
     this.#opening = null
-    openDatabase?.connection.closeSync()
-    openDatabase?.scanConnection.closeSync()
-    openDatabase?.instance.closeSync()
+    if (openDatabase) await closeWhenIdle(openDatabase)
   }
 
-  #open(): Promise<OpenDatabase> {
+  /** Opens the database if necessary. After a fatal error, such as a checkpoint on a full disk, it is opened again. */
+  async #use<Result>(task: (database: OpenDatabase) => Promise<Result>): Promise<Result> {
     this.#opening ??= this.#load()
-    return this.#opening
+    const opening = this.#opening
+    const database = await opening.catch((error: unknown) => {
+      if (isDiskFull(error) && this.#opening === opening) this.#opening = null
+      throw error
+    })
+    const result = task(database)
+    database.running.add(result)
+    try {
+      return await result
+    } catch (error) {
+      if (FATAL_ERROR.test(describeError(error)) && this.#opening === opening) {
+        this.#opening = null
+        this.#closing = closeWhenIdle(database)
+      }
+      throw error
+    } finally {
+      database.running.delete(result)
+    }
   }
 
   async #load(): Promise<OpenDatabase> {
     const { load = () => import('@duckdb/node-api') } = this.#options
     try {
+      await this.#closing
       const duckdb = await load()
       fs.mkdirSync(path.dirname(this.#file), { recursive: true })
       return await this.#openFile(duckdb).catch((error: unknown) => {
+        if (isDiskFull(error)) throw error
         this.#renameDamagedFile(error)
         return this.#openFile(duckdb)
       })
@@ -131,11 +162,12 @@ export class Database {
 
   async #openFile({ DuckDBInstance }: typeof DuckDB): Promise<OpenDatabase> {
     const instance = await DuckDBInstance.create(this.#file, { ...LIMITS, ...BLOCK_SIZE })
+    const connection = await instance.connect()
     try {
-      const connection = await instance.connect()
       await connection.run(this.#options.schema)
-      return { instance, connection, scanConnection: await instance.connect() }
+      return { instance, connection, scanConnection: await instance.connect(), running: new Set() }
     } catch (error) {
+      connection.closeSync()
       instance.closeSync()
       throw error
     }
@@ -153,4 +185,11 @@ export class Database {
       if (fs.existsSync(this.#file + suffix)) fs.renameSync(this.#file + suffix, renamedFile + suffix)
     }
   }
+}
+
+async function closeWhenIdle({ instance, connection, scanConnection, running }: OpenDatabase): Promise<void> {
+  await Promise.allSettled(running)
+  connection.closeSync()
+  scanConnection.closeSync()
+  instance.closeSync()
 }

@@ -117,6 +117,12 @@ export const schemaQueries = {
 
 export const historyQueries = {
   all: (id: ConnectionId) => [...connectionKey(id), 'history'] as const,
+  storageProblem: (client: AppClient) =>
+    queryOptions({
+      queryKey: ['history-storage-problem'],
+      queryFn: ({ signal }) => client.history.storageProblem({}, { signal }),
+      refetchInterval: SAMPLE_INTERVAL_MS,
+    }),
   groups: (client: AppClient, id: ConnectionId) =>
     queryOptions({
       queryKey: [...historyQueries.all(id), 'groups'],

@@ -47,6 +47,7 @@ export function fakeHistory({ cluster, simulateRequest }: FakeContext): AppClien
     }
   }
   return {
+    storageProblem: async () => null,
     groups: async (_input, options) => {
       await simulateRequest(options?.signal)
       return cluster.groups

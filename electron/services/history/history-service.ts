@@ -90,6 +90,7 @@ export function createHistoryService({ store, clock, last }: HistoryParts): AppS
   const figuresBySweep = new WeakMap<Sweep, Promise<GroupFigures[]>>()
 
   return {
+    storageProblem: async () => store.storageProblem,
     groups: async ({ connectionId }) => {
       const sweep = last(connectionId)
       if (sweep === null) return []

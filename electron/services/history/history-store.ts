@@ -1,7 +1,8 @@
 /** The samples of groups and topics in the embedded database. Times are in seconds, to save space. */
+import { describeError } from '#broker/base/logger'
 import { type LagAge, MAX_MEMBER_SPANS } from '#contract/history'
 import type { ConnectionId } from '#contract/values'
-import type { Database, SqlRow } from '../../store/database.ts'
+import { type Database, isDiskFull, type SqlRow } from '../../store/database.ts'
 import type { Sample, SeriesName } from './compare-sweeps.ts'
 import type { SampledMember } from './read-sweep.ts'
 
@@ -63,29 +64,42 @@ export interface StoredSpan {
   readonly members: readonly SampledMember[]
 }
 
+interface SampledInterval {
+  readonly timeMs: number
+  /** Length of the interval that the counts cover. */
+  readonly seconds: number
+  readonly samples: readonly Sample[]
+}
+
 export class HistoryStore {
   readonly #database: Database
   /** Ids of series by connection and name; loaded at the first use. */
   #ids: Promise<Map<string, number>> | null = null
+  #storageProblem: string | null = null
 
   constructor(database: Database) {
     this.#database = database
   }
 
-  /** @throws AppError unsupported. */
-  async add(
-    connectionId: ConnectionId,
-    {
-      timeMs,
-      seconds,
-      samples,
-    }: {
-      readonly timeMs: number
-      /** Length of the interval that the counts cover. */
-      readonly seconds: number
-      readonly samples: readonly Sample[]
-    },
-  ): Promise<void> {
+  /** The reason why the last sample was not stored, or null. */
+  get storageProblem(): string | null {
+    return this.#storageProblem
+  }
+
+  /** @throws AppError unsupported; errors of DuckDB. */
+  async add(connectionId: ConnectionId, interval: SampledInterval): Promise<void> {
+    try {
+      await this.#append(connectionId, interval)
+      this.#storageProblem = null
+    } catch (error) {
+      this.#storageProblem = isDiskFull(error)
+        ? 'The disk with the data of Loupe is full.'
+        : describeError(error)
+      throw error
+    }
+  }
+
+  async #append(connectionId: ConnectionId, { timeMs, seconds, samples }: SampledInterval): Promise<void> {
     const ids = await this.#register(connectionId, samples)
     const time = Math.round(timeMs / 1_000)
     const rowsOf = (isWanted: (sample: Sample) => boolean) =>

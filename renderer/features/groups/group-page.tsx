@@ -14,6 +14,7 @@ import { MissingGroupsStrip } from '../../domain/missing-groups.tsx'
 import { useOffsetResetComponent } from '../../domain/offset-reset.ts'
 import { groupQueries } from '../../domain/queries.ts'
 import { ResourceAccess } from '../../domain/resource-access.tsx'
+import { UnsavedSamplesStrip } from '../../domain/unsaved-samples.tsx'
 import { plural } from '../../lib/format-number.ts'
 import { PageLink, useCurrentPage, useOpenPage, useSearchState } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
@@ -135,6 +136,7 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
         ) : (
           <div className="group-fit">
             <OutdatedNotice view={view} />
+            <UnsavedSamplesStrip />
             {detail === undefined && (
               <MissingGroupsStrip brokerIds={groups.data?.unreachable ?? NO_BROKERS} />
             )}

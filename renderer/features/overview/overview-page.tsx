@@ -8,6 +8,7 @@ import { Age } from '../../domain/age.tsx'
 import { useConnection } from '../../domain/connection-context.tsx'
 import { Failure } from '../../domain/describe-error.tsx'
 import { groupQueries, topicQueries } from '../../domain/queries.ts'
+import { UnsavedSamplesStrip } from '../../domain/unsaved-samples.tsx'
 import { useClusterMap } from '../../domain/use-cluster-map.ts'
 import { useClusterSummary } from '../../domain/use-cluster-summary.ts'
 import { useLocalNodes } from '../../domain/use-local-nodes.ts'
@@ -64,6 +65,7 @@ export function OverviewPage() {
       readAtMs={query.dataUpdatedAt}
       summary={<Verdict summary={summary} items={items} isFailed={query.isError} />}
     >
+      <UnsavedSamplesStrip />
       <PageScroll>
         <div className="overview">
           <HistoryCharts stories={stories} />

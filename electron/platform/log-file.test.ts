@@ -1,0 +1,17 @@
+import fs from 'node:fs'
+import os from 'node:os'
+import path from 'node:path'
+import { expect, it, onTestFinished } from 'vitest'
+import { openAppLogger } from './log-file.ts'
+
+it('drops lines while the file cannot be written, and continues afterwards', () => {
+  const dataDirectory = fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-log-'))
+  onTestFinished(() => fs.rmSync(dataDirectory, { recursive: true }))
+  const file = path.join(dataDirectory, 'logs', 'loupe.log')
+  const logger = openAppLogger(dataDirectory, () => 0)
+  fs.mkdirSync(file)
+  logger.warn('lost')
+  fs.rmdirSync(file)
+  logger.warn('kept')
+  expect(JSON.parse(fs.readFileSync(file, 'utf8'))).toMatchObject({ message: 'kept' })
+})
