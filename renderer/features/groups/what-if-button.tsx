@@ -1,12 +1,13 @@
 import { useState } from 'react'
 import type { GroupDetail } from '#contract/groups'
 import type { GroupFigures, GroupPoint } from '#contract/history'
+import { highestReadRate } from '../../domain/highest-read-rate.ts'
 import { secondsText } from '../../domain/lag-age-text.ts'
 import { formatRate } from '../../lib/format-bytes.ts'
 import { plural } from '../../lib/format-number.ts'
 import { PopoverButton } from '../../ui/popover-button.tsx'
 import { NumberField } from '../../ui/text-field.tsx'
-import { type CatchUpInput, highestReadRate, secondsToCatchUp } from './what-if.ts'
+import { type CatchUpInput, secondsToCatchUp } from './what-if.ts'
 
 export interface WhatIfButtonProps {
   readonly detail: GroupDetail

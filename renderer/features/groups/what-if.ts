@@ -1,22 +1,4 @@
 /** Estimates how long a group needs to catch up under other conditions. */
-import type { GroupPoint } from '#contract/history'
-
-/** A group that is more than this many seconds behind is assumed to read at full speed. */
-const BACKLOG_SECONDS = 30
-
-/**
- * Returns the highest rate at which the group has read while it had a backlog. Returns null if it never had one: its
- * highest rate is then unknown.
- */
-export function highestReadRate(points: readonly GroupPoint[]): number | null {
-  let highest: number | null = null
-  for (const { lagRecords, readPerSecond, writtenPerSecond } of points) {
-    if (lagRecords === null || readPerSecond === null || readPerSecond === 0) continue
-    const hasBacklog = lagRecords > (writtenPerSecond ?? 0) * BACKLOG_SECONDS
-    if (hasBacklog) highest = Math.max(highest ?? 0, readPerSecond)
-  }
-  return highest
-}
 
 export interface CatchUpInput {
   readonly lagRecords: number

@@ -1,14 +1,12 @@
 /** The members and the rates of a group over time, from its samples. */
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
-import type { GroupPoint } from '#contract/history'
+import { type GroupPoint, MAX_HISTORY_POINTS } from '#contract/history'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { changeTimes, type MemberSegment, memberSegments } from '../../domain/member-segments.ts'
 import { historyQueries } from '../../domain/queries.ts'
 import type { TimeWindow } from './time-axis.ts'
-
-const POINT_COUNT = 100
 
 /** The group's read speed is estimated from the rates in this period. */
 const RATES_SPAN_MS = 24 * 3_600_000
@@ -36,7 +34,7 @@ export function useResetHistory(groupId: string, { fromMs, toMs }: TimeWindow): 
     ...historyQueries.group(client, connectionId, {
       groupId,
       partition: null,
-      pointCount: POINT_COUNT,
+      pointCount: MAX_HISTORY_POINTS, // long intervals would hide the highest rate
       spanMs: RATES_SPAN_MS,
     }),
     retry: false,
