@@ -9,6 +9,7 @@ import { type KafkaClient, systemRuntime } from '../../broker/index.ts'
 import type { ResetStrategy } from '../../contract/offsets.ts'
 import { createRecordsService } from '../../electron/services/messages/records-service.ts'
 import { createOffsetsService } from '../../electron/services/offsets/offsets-service.ts'
+import { OFFSETS_FILE } from '../../electron/services/offsets/reset-command.ts'
 import { SNAPSHOTS_SCHEMA, Snapshots } from '../../electron/services/offsets/snapshots.ts'
 import { Database } from '../../electron/store/database.ts'
 import { connectionsIn, saveConnection } from '../../electron/testing/connections-fixture.ts'
@@ -40,6 +41,13 @@ const STRATEGIES: readonly ResetStrategy[] = [
   { type: 'offset', offset: 99 },
   { type: 'shift', by: 3 },
   { type: 'shift', by: -99 },
+  {
+    type: 'file',
+    offsets: [
+      { topic: TOPIC, partition: 0, offset: 1 },
+      { topic: TOPIC, partition: 1, offset: 15 },
+    ],
+  },
 ]
 
 export const offsetResetProgram: Program = {
@@ -57,6 +65,7 @@ export const offsetResetProgram: Program = {
 
 async function compareAll(run: Run): Promise<void> {
   const dataDirectory = fs.mkdtempSync(path.join(run.folder, 'app-'))
+  const offsetsFile = path.join(dataDirectory, OFFSETS_FILE)
   const connections = connectionsIn(dataDirectory)
   const connectionId = await saveConnection(connections, run.bootstrap)
   const client = connections.client(connectionId)
@@ -76,7 +85,16 @@ async function compareAll(run: Run): Promise<void> {
     )
     if (!command?.startsWith(`${tool}.sh `)) throw new CheckFailure(`${tool} is missing in ${command}`)
     // Uses the command that the UI shows, as a dry run and without its bootstrap address.
-    const text = command.replace(/^\S+ --bootstrap-server \S+/, '').replace('--execute', '--dry-run')
+    const text = command
+      .replace(/^\S+ --bootstrap-server \S+/, '')
+      .replace('--execute', '--dry-run')
+      .replace(OFFSETS_FILE, offsetsFile)
+    // The tool gets the requested offsets, not the planned ones, so that it limits them to the log itself.
+    if (strategy.type === 'file')
+      fs.writeFileSync(
+        offsetsFile,
+        strategy.offsets.map(({ topic, partition, offset }) => `${topic},${partition},${offset}\n`).join(''),
+      )
     const planned = partitions.map(({ partition, newOffset }) => `${TOPIC} ${partition} ${newOffset}`)
     expectEqual(text, newOffsetsIn(await runTool(run, tool, text), groupId), planned)
   }

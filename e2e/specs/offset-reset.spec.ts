@@ -1,5 +1,5 @@
 /** Tests offset resets, and verifies the committed offsets in the cluster. */
-import type { Page } from '@playwright/test'
+import type { Locator, Page } from '@playwright/test'
 import { KafkaClient, systemRuntime } from '#broker'
 import { expect, type LoupeApp, test } from '../fixtures.ts'
 import { expectAccessible } from '../screens/accessibility.ts'
@@ -127,6 +127,40 @@ test('reports positions outside the log, and uses the nearest offset', async ({ 
   await expect(time).toHaveValue(/^2026-01-0\d \d\d:\d\d:05$/)
 })
 
+test('moves all partitions with the flag, and one partition with its mark', async ({ loupe }) => {
+  const { page } = loupe
+  await commit(await clientOf(loupe), 'dragged', 10)
+  await openReset(page, 'dragged')
+  await page.getByRole('radio', { name: 'Earliest' }).click()
+  await expect(effect(page)).toContainText('30 read again')
+  const lane = page.getByRole('slider', { name: `Offset of ${TOPIC}-1` })
+  const dragTo = async (handle: Locator, share: number) => {
+    const { x = 0, y = 0, width = 0 } = (await lane.boundingBox()) ?? {}
+    await handle.hover()
+    await page.mouse.down()
+    await page.mouse.move(x + width * share, y, { steps: 4 })
+    await page.mouse.up()
+  }
+  const offsets = () =>
+    Promise.all(PARTITIONS.map(async (partition) => Number(await newOffset(page, partition).inputValue())))
+  const flag = page.getByRole('slider', { name: 'Start time of all selected partitions' })
+  // The axis shows an hour until the start of the log is known.
+  await expect
+    .poll(async () => Number(await flag.getAttribute('aria-valuemin')))
+    .toBeGreaterThan(Date.now() - 2 * RECORDS_PER_PARTITION * STEP_MS)
+  await dragTo(flag, 0.8)
+  await expect(page.getByRole('radio', { name: 'Date and time' })).toBeChecked()
+  await expect(effect(page)).toContainText('None read again')
+  await expect(effect(page)).toHaveAttribute('aria-busy', 'false')
+  const [atFlag = 0] = await offsets()
+  expect(atFlag).toBeGreaterThan(10)
+  expect(await offsets()).toEqual([atFlag, atFlag, atFlag])
+  await dragTo(lane.locator('.lane-grip'), 0)
+  await expect.poll(async () => (await offsets())[1]).toBeLessThan(atFlag)
+  expect(await offsets()).toMatchObject([atFlag, expect.anything(), atFlag])
+  await expect(page.getByText('--from-file')).toBeVisible()
+})
+
 test('starts at the first record that matches the conditions', async ({ loupe }) => {
   const { page } = loupe
   const kafka = await clientOf(loupe)
@@ -142,6 +176,12 @@ test('starts at the first record that matches the conditions', async ({ loupe })
   await filter.press('Enter')
   await expect(effect(page)).toContainText(`${TOPIC}-0 and ${TOPIC}-2: no record matches`)
   await expect(effect(page)).toContainText('3 read again')
+  // Another client changes the group. The page does not repeat a search by itself, so it still shows the old plan.
+  await kafka.admin.alterGroupOffsets('matching', [{ topic: TOPIC, partition: 1, offset: 2 }])
+  await page.getByRole('button', { name: 'Apply', exact: true }).click()
+  await expect(page.getByText(`The plan for ${TOPIC}-1 was out of date.`)).toBeVisible()
+  await expect(effect(page)).toContainText('5 skipped')
+  expect(await committedOf(kafka, 'matching')).toContain('2')
   await page.getByRole('button', { name: 'Apply', exact: true }).click()
   await expect(page.getByText(/^Applied at/)).toBeVisible()
   expect(await committedOf(kafka, 'matching')).toEqual(['10 checkpoint 0', '7', '10 checkpoint 2'])

@@ -190,6 +190,22 @@ describe('applying a plan', () => {
   })
 })
 
+describe('a member', () => {
+  it('can be removed from its group', async () => {
+    const groupId = 'crowded'
+    const consumer = client.consumer({ groupId, autoOffsetReset: 'earliest' })
+    await consumer.subscribe(['orders'])
+    expect(await consumer.poll({ maxWaitMs: 30_000 })).not.toEqual([])
+    const memberIds = async () =>
+      (await client.admin.describeGroups([groupId]))[0]?.members.map(({ memberId }) => memberId) ?? []
+    const [memberId = ''] = await memberIds()
+    await service.removeMember({ connectionId, groupId, memberId, instanceId: null }, context())
+    expect(await memberIds()).not.toContain(memberId)
+    expect(fixture.activity.at(-1)).toMatchObject({ action: 'Remove member', before: memberId })
+    await consumer.close()
+  })
+})
+
 describe('snapshots', () => {
   it('are stored, and can be used as a strategy after a restart', async () => {
     await commit('kept', 4)

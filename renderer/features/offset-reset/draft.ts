@@ -125,6 +125,13 @@ export function timeOf({ strategy, timestampMs, agoMs }: ResetDraft, nowMs: numb
   }
 }
 
+/** A duration is relative to the time of the change. After the change, its position must not move with the clock. */
+export function appliedDraft(draft: ResetDraft, appliedAtMs: number): ResetDraft {
+  return draft.strategy === 'ago'
+    ? { ...draft, strategy: 'time', timestampMs: appliedAtMs - draft.agoMs }
+    : draft
+}
+
 /** The reason in the snapshot and in the activity log. */
 export function reasonOf(draft: ResetDraft, timeZone: TimeZone): string {
   const { strategy, timestampMs, agoMs, shiftBy, offset, sourceGroupId, file } = draft

@@ -11,7 +11,7 @@ import { routes } from '../../navigation/routes.ts'
 import { keepTabOpen } from '../../navigation/tab-store.ts'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { FieldProblemContext } from './commit-field.tsx'
-import { createDraft, ResetDraft, ResetSearch } from './draft.ts'
+import { appliedDraft, createDraft, ResetDraft, ResetSearch } from './draft.ts'
 import { LiveStrip } from './live-strip.tsx'
 import { withResult } from './plan-rows.ts'
 import { PlanView } from './plan-view.tsx'
@@ -36,6 +36,12 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
   const [fieldProblem, setFieldProblem] = useState<string | null>(null)
   const reset = useReset({ groupId, draft, query, fieldProblem })
   const members = useMembers(groupId) ?? query.plan?.members ?? []
+  // Consumers commit when they stop, so the plan is read again after the last one has left.
+  const { refetch } = query
+  const isPlanBehind = members.length === 0 && (query.plan?.members.length ?? 0) > 0 && !isApplied
+  useEffect(() => {
+    if (isPlanBehind) refetch()
+  }, [isPlanBehind, refetch])
   const planned = isApplied ? withResult(applied.planned, applied.result) : query.plan?.partitions
   const leave = () => openPage(routes.group(connectionId, groupId))
   const change = (next: ResetDraft) => {
@@ -67,7 +73,7 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
         <PlanView
           groupId={groupId}
           partitions={planned}
-          draft={visibleDraft}
+          draft={isApplied ? appliedDraft(draft, applied.result.appliedAtMs) : visibleDraft}
           isDragging={preview !== null}
           isApplied={isApplied}
           isComplete={isApplied || query.input !== null}

@@ -55,6 +55,13 @@ describe('fitWindow', () => {
     }
   })
 
+  it('returns a new window when the log turns out to be shorter', () => {
+    const firstMs = nowMs - 60 * MINUTE_MS
+    const window = fitWindow(null, { firstMs, earliestMs: firstMs, nowMs })
+    const next = fitWindow(window, { firstMs, earliestMs: nowMs - 25 * MINUTE_MS, nowMs })
+    expect(next.fromMs).toBe(nowMs - 25.5 * MINUTE_MS)
+  })
+
   it('returns a window that the next call keeps', () => {
     for (const minutes of [0, 1, 5, 60, 999, 5_000]) {
       for (const earliestMs of [0, nowMs - 2 * MINUTE_MS, nowMs]) {

@@ -23,6 +23,9 @@ const MARGIN_BEFORE = 0.35
 /** A window is replaced when the marks use less than this fraction of it. */
 const MIN_USED_FRACTION = 0.3
 
+/** Maximum part of a window before the first record. The first window is chosen before that record is known. */
+const MAX_EMPTY_FRACTION = 0.1
+
 /** Shortest window of `fitWindow`. */
 const MIN_SPAN_MS = MINUTE_MS
 
@@ -65,6 +68,7 @@ export function fitWindow(current: TimeWindow | null, { firstMs, earliestMs, now
     current !== null &&
     current.toMs === nowMs &&
     current.fromMs <= first &&
+    earliestMs - current.fromMs <= Math.max(nowMs - current.fromMs, MIN_SPAN_MS) * MAX_EMPTY_FRACTION &&
     usedMs >= (current.toMs - current.fromMs) * MIN_USED_FRACTION
   if (isUsable) return current
   const fromMs = Math.max(nowMs - usedMs * (1 + MARGIN_BEFORE), Math.min(first, earliestMs) - usedMs * 0.02)

@@ -1,5 +1,5 @@
 import { keepPreviousData, queryOptions, useQuery } from '@tanstack/react-query'
-import { useEffect, useMemo, useRef, useState } from 'react'
+import { useCallback, useEffect, useMemo, useRef, useState } from 'react'
 import type { AppClient } from '#contract'
 import type { ResetStrategy } from '#contract/offsets'
 import type { ConnectionId } from '#contract/values'
@@ -57,11 +57,12 @@ export function useResetPlan(groupId: string, draft: ResetDraft, isEnabled: bool
     placeholderData: keepPreviousData,
     refetchInterval: isSearch(throttledInput.strategy) ? false : PLAN_INTERVAL_MS,
   })
+  const refresh = useCallback(() => void refetch(), [refetch])
   return {
     plan: data,
     error,
     isOutdated: throttledInput !== requestedInput || isPlaceholderData,
-    refetch: () => void refetch(),
+    refetch: refresh,
     input,
   }
 }

@@ -14,8 +14,9 @@ import { groupQueries } from '../../domain/queries.ts'
 import { useSettings } from '../../domain/settings-context.tsx'
 import { plural } from '../../lib/format-number.ts'
 import { usePageState } from '../../navigation/page-state.ts'
-import { missingValueText, type ResetDraft, reasonOf } from './draft.ts'
+import { keyOf, missingValueText, type ResetDraft, reasonOf } from './draft.ts'
 import { totalsOf } from './plan-rows.ts'
+import { listNames } from './plan-text.ts'
 import { type PlanQuery, planQuery } from './use-plan.ts'
 
 /** A change that was applied, with the plan before it. */
@@ -79,9 +80,11 @@ export function useReset(input: ResetInput): Reset {
   const group = { connectionId, groupId }
   const refresh = () => queries.invalidateQueries({ queryKey: groupQueries.all(connectionId) })
 
-  const plannedChange = async () => {
-    if (query.input === null) return null
-    const plan = await queries.fetchQuery(planQuery(client, query.input))
+  const plannedChange = async (when: 'now' | 'when-empty') => {
+    if (query.input === null || query.plan === undefined) return null
+    const plan = await queries.fetchQuery({ ...planQuery(client, query.input), staleTime: 0 })
+    // Members commit all the time, and a waiting change computes its plan again.
+    if (when === 'now') assertSameCommits(query.plan.partitions, plan.partitions)
     const changes = plan.partitions.flatMap(({ topic, partition, committedOffset, newOffset }) =>
       newOffset === null || newOffset === committedOffset
         ? []
@@ -99,7 +102,7 @@ export function useReset(input: ResetInput): Reset {
   }
   const application = useMutation({
     mutationFn: async () => {
-      const change = await plannedChange()
+      const change = await plannedChange('now')
       if (change === null) return
       const offsets = change.changes
       const result = await client.offsets.apply({ ...group, offsets, reason, ...change.answer })
@@ -109,7 +112,7 @@ export function useReset(input: ResetInput): Reset {
   })
   const scheduling = useMutation({
     mutationFn: async () => {
-      const change = await plannedChange()
+      const change = await plannedChange('when-empty')
       if (change === null) return
       await client.offsets.applyWhenEmpty({ ...change.input, reason, ...change.answer })
       waiting.remember()
@@ -164,6 +167,19 @@ function planProblem({ draft, query, fieldProblem }: ResetInput): string | null 
   if (fieldProblem !== null) return fieldProblem
   if (query.input === null) return missingValueText(draft)
   return query.isOutdated ? 'Wait for the plan, and check it.' : null
+}
+
+/** @throws AppError invalid-input if another client or window has changed the group since the page showed its plan. */
+function assertSameCommits(shown: readonly PlannedOffset[], current: readonly PlannedOffset[]): void {
+  const shownOffsets = new Map(shown.map((row) => [keyOf(row), row.committedOffset]))
+  const changed = current.filter(
+    (row) => row.isSelected && shownOffsets.get(keyOf(row)) !== row.committedOffset,
+  )
+  if (changed.length === 0) return
+  throw new AppError(
+    'invalid-input',
+    `The plan for ${listNames(changed.map(keyOf))} was out of date. Check the new plan, and apply it again.`,
+  )
 }
 
 interface WaitingReset {
