@@ -9,12 +9,12 @@ import { type PictureRow, pictureRows, SEVERAL_LEADERS } from './picture-rows.ts
 import { RecordsLine } from './records-line.tsx'
 import type { TimelineEntry } from './timeline.ts'
 
-const LANE_HEIGHT = 6
 const LINE_HEIGHT = 2
 
-/** The lane height if there are more than `MAX_HIGH_LANES` lanes. It keeps the timeline below visible. */
-const LOW_LANE_HEIGHT = 4
-const MAX_HIGH_LANES = 24
+/** The lanes share this height, within their limits. It keeps the timeline below visible. */
+const PICTURE_HEIGHT = 144
+const MIN_LANE_HEIGHT = 4
+const MAX_LANE_HEIGHT = 12
 
 /** Time on the axis before the failure and after the elections, as fractions of the time without a leader. */
 const PART_BEFORE = 0.35
@@ -52,8 +52,11 @@ export function FailurePicture(props: FailurePictureProps) {
   const { failure, timeline, highlightedId, onHighlight, nowMs, traffic } = props
   const { cause, lanes, openCount } = failure
   const { rows, hiddenCount } = pictureRows(lanes)
-  const laneCount = rows.reduce((sum, row) => sum + row.lanes.length, 0)
-  const laneHeight = laneCount > MAX_HIGH_LANES ? LOW_LANE_HEIGHT : LANE_HEIGHT
+  const laneCount = rows.reduce((sum, row) => sum + row.heightLanes, 0)
+  const laneHeight = Math.min(
+    MAX_LANE_HEIGHT,
+    Math.max(MIN_LANE_HEIGHT, 2 * Math.floor(PICTURE_HEIGHT / laneCount / 2)),
+  )
   const gapMs = gapOfFailure(failure, nowMs)
   const fromMs = cause.timeMs - gapMs * PART_BEFORE
   const spanMs = gapMs * (1 + PART_BEFORE + PART_AFTER)
@@ -92,7 +95,7 @@ export function FailurePicture(props: FailurePictureProps) {
             key={row.label}
             row={row}
             partOf={partOf}
-            laneHeight={laneHeight}
+            laneHeight={(laneHeight * row.heightLanes) / row.lanes.length}
             isLargest={row === largestOf(rows)}
           />
         ))}
@@ -203,8 +206,8 @@ function gapOf(spans: readonly LaneSpan[], partOf: (timeMs: number) => number) {
 
 /** Returns the row with the most lanes, which gets the label. Undefined if the label does not fit. */
 function largestOf(rows: readonly PictureRow[]): PictureRow | undefined {
-  const [largest] = rows.toSorted((left, right) => right.lanes.length - left.lanes.length)
-  return largest !== undefined && largest.lanes.length > 2 ? largest : undefined
+  const [largest] = rows.toSorted((left, right) => right.heightLanes - left.heightLanes)
+  return largest !== undefined && largest.heightLanes > 2 ? largest : undefined
 }
 
 /** Returns the time since the failure: `+1.8 s`. The failure itself has its kind as label. */

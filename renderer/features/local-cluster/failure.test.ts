@@ -260,6 +260,7 @@ describe('pictureRows', () => {
     expect(rows.at(-1)).toEqual({
       label: 'internal topics',
       partitions: '50 partitions',
+      heightLanes: 3,
       lanes: [
         [
           { untilMs: 10, leaderId: 3 },

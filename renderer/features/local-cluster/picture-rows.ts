@@ -4,6 +4,9 @@ import { isInternalTopic, type Lane, type LaneSpan } from './failure.ts'
 /** Maximum number of separate lanes. With more lanes, the internal topics share one lane. */
 const MAX_LANES = 40
 
+/** The lane of the internal topics stands for many partitions, so it is as high as this number of lanes. */
+const FOLDED_HEIGHT_LANES = 3
+
 /** Leader id of a lane whose partitions have different leaders. */
 export const SEVERAL_LEADERS = -1
 
@@ -12,6 +15,8 @@ export interface PictureRow {
   readonly label: string
   readonly partitions: string
   readonly lanes: readonly (readonly LaneSpan[])[]
+  /** The height of the row, as a number of lanes. */
+  readonly heightLanes: number
 }
 
 export interface PictureRows {
@@ -29,10 +34,16 @@ export function pictureRows(lanes: readonly Lane[]): PictureRows {
     label,
     partitions: partitionsText(own),
     lanes: own.map(({ spans }) => spans),
+    heightLanes: own.length,
   }))
   if (isFolded) {
     const partitions = plural(internal.length, 'partition')
-    rows.push({ label: 'internal topics', partitions, lanes: [mergeLanes(internal)] })
+    rows.push({
+      label: 'internal topics',
+      partitions,
+      lanes: [mergeLanes(internal)],
+      heightLanes: FOLDED_HEIGHT_LANES,
+    })
   }
   return { rows, hiddenCount: separate.length - visibleLanes.length }
 }

@@ -79,7 +79,7 @@ function Reason(props: { readonly found: LevelCheck; readonly evolution: Evoluti
     .find((range) => range !== null)
   if (place === undefined || place === null) {
     return (
-      <span className="truncate result-text" title={title}>
+      <span className="result-reason" title={title}>
         {reason}
       </span>
     )
@@ -87,7 +87,7 @@ function Reason(props: { readonly found: LevelCheck; readonly evolution: Evoluti
   return (
     <button
       type="button"
-      className="truncate result-text result-link"
+      className="result-reason result-link"
       title={title}
       onClick={() => goTo(place.start)}
     >

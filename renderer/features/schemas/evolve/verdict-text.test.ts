@@ -91,8 +91,8 @@ it.each([
 
 it('reasonOf counts distinct reasons, or all problems if the list is truncated', () => {
   const problems = [problem(2, 'A is new.'), problem(1, 'A is new.'), problem(1, 'B is new.')]
-  expect(reasonOf({ level: 'FULL', problemCount: 3, problems })).toBe('A is new, and 1 more')
-  expect(reasonOf({ level: 'FULL', problemCount: 250, problems })).toBe('A is new, and 249 more')
+  expect(reasonOf({ level: 'FULL', problemCount: 3, problems })).toBe('A is new (+1)')
+  expect(reasonOf({ level: 'FULL', problemCount: 250, problems })).toBe('A is new (+249)')
 })
 
 it('versionsOf lists a few versions, and counts many', () => {

@@ -67,7 +67,7 @@ export function reasonOf({ problems, problemCount }: LevelCheck): string {
   const [first = ''] = reasons
   // Several versions often have the same problem.
   const moreCount = problemCount > problems.length ? problemCount - 1 : reasons.size - 1
-  return moreCount > 0 ? `${first}, and ${moreCount} more` : first
+  return moreCount > 0 ? `${first} (+${moreCount})` : first
 }
 
 /** Returns the versions that a draft is incompatible with, for example `1, 2` or `1–12`. */
