@@ -53,6 +53,19 @@ test('produces logical types and unions with the form', async ({ loupe: { page }
   const grid = page.getByRole('grid', { name: 'Records of refunds' })
   await expect(grid).toContainText(/-1\.25.*long.*9007199254740993.*gift/)
   await expect(grid).not.toContainText(/00000000-0000|2026-01-01T00:00:00/)
+  await panel.getByRole('button', { name: 'Form' }).click()
+  const name = panel.locator('.view-lines').getByText('"amount"')
+  await expect(async () => {
+    await name.hover({ position: { x: 2, y: 2 } })
+    await name.hover()
+    await expect(page.locator('.monaco-hover').getByText('decimal(20, 2)')).toBeVisible({ timeout: 2_000 })
+  }).toPass() // the editor loads its JSON worker in the background
+  await name.click()
+  await page.keyboard.press('ControlOrMeta+a')
+  await page.keyboard.press('Delete')
+  await page.keyboard.type('{"amo')
+  await page.keyboard.press('Control+Space')
+  await expect(page.locator('.suggest-widget .focused')).toContainText('amount')
 })
 
 test('decodes and produces Protobuf with user-supplied .proto files', async ({ loupe: { page } }) => {
