@@ -295,6 +295,8 @@ export const ScanEvent = z.discriminatedUnion('type', [
     partitions: z.array(PartitionProgress),
     scannedRecords: z.number().int(),
     matchedRecords: z.number().int(),
+    /** Number of `scannedRecords` in `rest`. A scan that continues this scan reads them again. */
+    restScannedRecords: z.number().int(),
     scannedBytes: SizeBytes,
     elapsedMs: z.number(),
     /** The ranges whose records were not returned yet. They are needed to continue a stopped scan. */

@@ -132,6 +132,7 @@ async function* storedRecords(
         skipped: null,
       })),
       scannedRecords: input.filters.length > 0 ? input.limit : Math.min(records.length, at + BATCH),
+      restScannedRecords: 0,
       matchedRecords: Math.min(records.length, at + BATCH),
       scannedBytes: (at + BATCH) * 412,
       elapsedMs: nowMs() - start,

@@ -49,6 +49,13 @@ export class PartitionCursor {
   isWaitingForSchema = false
   /** Timestamp of the last record that was read, in scan order. Null before the first record. */
   lastReadTimestampMs: Int64 | null = null
+  /** Records that were tested, and the matches among them. A record that the scan reads twice counts once. */
+  scannedRecords = 0
+  matchedRecords = 0
+  /** For each row, `scannedRecords` when it was added. Offsets cannot give this number, because they can have gaps. */
+  readonly #ordinals = new WeakMap<RecordPreview, number>()
+  /** The ordinal before the first record of the current window. */
+  #windowOrdinal = 0
   readonly #direction: Direction
   readonly #bufferLimit: BufferLimit
   #from: number
@@ -126,12 +133,22 @@ export class PartitionCursor {
     return to > this.#from ? { partition, from: this.#from, to } : null
   }
 
+  /** Number of `scannedRecords` in `remainingRange`. A scan that continues this scan reads them again. */
+  get restScannedRecords(): number {
+    const { first, last } = this.rows
+    if (this.#direction === 'forward')
+      return first === undefined ? 0 : this.scannedRecords - this.#ordinalOf(first) + 1
+    if (last !== undefined) return this.#ordinalOf(last) - this.#windowOrdinal
+    return this.#windowStart === null ? 0 : this.scannedRecords - this.#windowOrdinal
+  }
+
   /** Pauses the reader while the buffer is full. Opens the next window of a newest-first scan. */
   prepare(): void {
     const needsMoreRows = this.needsMoreRows
     this.reader.isPaused = !needsMoreRows
     if (this.#direction === 'forward' || this.#windowStart !== null || !needsMoreRows) return
     this.#windowStart = Math.max(this.#from, this.#unreadEndOffset - this.#windowSize)
+    this.#windowOrdinal = this.scannedRecords
     this.#windowFirstTimestampMs = null
     this.#hasDroppedRows = false
     this.reader.seek({ offset: this.#windowStart, endOffset: this.#unreadEndOffset })
@@ -145,6 +162,8 @@ export class PartitionCursor {
 
   /** Adds a row. Returns false if the buffer is full. */
   addRow(row: RecordPreview): boolean {
+    this.matchedRecords += 1
+    this.#ordinals.set(row, this.scannedRecords)
     if (this.#direction === 'forward') {
       this.rows.push(row)
       return this.rows.length < this.#bufferLimit.rows && this.rows.sizeBytes < this.#bufferLimit.bytes
@@ -155,7 +174,9 @@ export class PartitionCursor {
       this.#windowRows.sizeBytes >= this.#bufferLimit.bytes * 2
     ) {
       // Only the last rows are needed next. The other rows are read again later.
+      const rowCount = this.#windowRows.length
       this.#windowRows.keepLast(this.#bufferLimit)
+      this.matchedRecords -= rowCount - this.#windowRows.length
       this.#hasDroppedRows = true
     }
     return true
@@ -207,9 +228,20 @@ export class PartitionCursor {
     this.reader.seekInRecreatedTopic({ offset: 0 })
   }
 
+  #ordinalOf(row: RecordPreview): number {
+    const ordinal = this.#ordinals.get(row)
+    assert(ordinal !== undefined, 'a buffered row has an ordinal')
+    return ordinal
+  }
+
   #closeWindow(windowStart: number): void {
     const first = this.#windowRows.first
     assert(this.rows.length === 0, 'a window is read after the rows of the previous one were taken')
+    if (this.#hasDroppedRows && first !== undefined) {
+      const droppedRecords = this.#ordinalOf(first) - 1 - this.#windowOrdinal
+      this.scannedRecords -= droppedRecords
+      this.#windowOrdinal += droppedRecords
+    }
     this.#unreadEndOffset = this.#hasDroppedRows && first !== undefined ? first.offset : windowStart
     const firstTimestampMs =
       this.#hasDroppedRows && first !== undefined

@@ -163,7 +163,7 @@ interface LatePartition {
   readonly startMs: number
 }
 
-/** Returns the committed offset of a consumer group for each partition. */
+/** Returns the committed offset of a consumer group for each partition. @throws AppError if it has none. */
 async function fetchGroupOffsets(
   source: PlanSource,
   { from, topic }: ScanInput,
@@ -171,9 +171,14 @@ async function fetchGroupOffsets(
 ): Promise<ReadonlyMap<number, number>> {
   if (from.type !== 'group') return new Map()
   const [group] = await source.admin.listGroupOffsets([from.groupId], options)
-  if (group === undefined) return new Map()
-  if (group.error !== null) throw group.error
-  const topicOffsets = group.partitions.filter((one) => one.topic === topic && one.offset >= 0)
+  if (group !== undefined && group.error !== null) throw group.error
+  const topicOffsets = group?.partitions.filter((one) => one.topic === topic && one.offset >= 0) ?? []
+  if (topicOffsets.length === 0) {
+    throw new AppError(
+      'invalid-input',
+      `Group ${from.groupId} has no committed offsets for ${topic}. Choose another start.`,
+    )
+  }
   return new Map(topicOffsets.map(({ partition, offset }) => [partition, clampInt64(offset)]))
 }
 

@@ -77,9 +77,7 @@ export interface ScanRunOptions {
 }
 
 export class ScanRun {
-  scannedRecords = 0
   scannedBytes = 0
-  matchedRecords = 0
   readonly #input: ScanInput
   readonly #isBackward: boolean
   readonly #clock: Clock
@@ -238,11 +236,10 @@ export class ScanRun {
       lastBatch = batch
       recordsSinceCheck += 1
       bytesSinceCheck += record.end - record.keyStart
-      this.scannedRecords += 1
+      cursor.scannedRecords += 1
       cursor.trackTimestamp(record.timestampMs)
       const decodedRecord = this.#decodedRecord.decodedView(record)
       if (this.#matcher.matches(decodedRecord, cursor.partition)) {
-        this.matchedRecords += 1
         const { topicId, partition } = cursor.reader
         const row = this.#toRow(record, batch, {
           topicId,
@@ -260,7 +257,7 @@ export class ScanRun {
     const filter: BatchFilter = (batchBytes, batch) => {
       if (this.#matcher.canMatch(batchBytes) || this.#decodedRecord.mayNeedDecoding(batchBytes)) return true
       this.scannedBytes += batch.sizeBytes
-      this.scannedRecords += batch.recordCount
+      cursor.scannedRecords += batch.recordCount
       cursor.trackTimestamp(this.#isBackward ? batch.baseTimestampMs : batch.maxTimestampMs)
       return false
     }

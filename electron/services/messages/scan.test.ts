@@ -41,9 +41,11 @@ async function run(client: ScanOptions['client'], overrides: Partial<ScanInput>)
   const reading = (async () => {
     for await (const event of scan({ client, input: { ...INPUT, ...overrides }, clock, random, signal }))
       events.push(event)
-  })().finally(() => {
+  })()
+  const finish = () => {
     isDone = true
-  })
+  }
+  reading.then(finish, finish)
   for (let turn = 0; turn < 5_000 && !isDone; turn += 1) {
     await nextTurn()
     clock.advance(10)
@@ -63,6 +65,8 @@ async function run(client: ScanOptions['client'], overrides: Partial<ScanInput>)
       skipped === null ? [] : [{ partition, ...skipped }],
     ),
     scannedRecords: progress?.scannedRecords,
+    matchedRecords: progress?.matchedRecords,
+    restScannedRecords: progress?.restScannedRecords,
     elapsedMs: progress?.elapsedMs ?? Number.POSITIVE_INFINITY,
   }
 }
@@ -97,6 +101,34 @@ describe('a scan over several partitions', () => {
     expect(times).toEqual(allTimes(partitions).slice(0, 60))
     expect(new Set(names.map((name) => name.split('@')[0])).size).toBeGreaterThan(2)
     expect(reason).toBe('limit')
+  })
+
+  it.each(['oldest', 'newest'] as const)(
+    'counts each record once when it continues, %s first',
+    async (order) => {
+      const input = { order, limit: 25, filters: [searchFilter('1')] }
+      const first = await run(clientOn(topic()), input)
+      const second = await run(clientOn(topic()), { ...input, limit: 1_000, ranges: first.rest })
+      expect(first.restScannedRecords).toBeGreaterThan(0)
+      const counted = (first.scannedRecords ?? 0) - (first.restScannedRecords ?? 0)
+      expect(counted + (second.scannedRecords ?? 0)).toBe(allTimes(topic()).length)
+    },
+  )
+
+  it('does not count the matches that a full buffer drops and the scan reads again', async () => {
+    // The newest records do not match, so the window grows. Then all records match.
+    const timestamps = Array.from({ length: 2_000 }, (_, offset) => offset)
+    const older = { ...searchFilter('1000'), target: { type: 'offset' }, operator: 'less' } as const
+    const result = await run(clientOn([{ timestamps }]), { order: 'newest', limit: 20, filters: [older] })
+    const unreadCount = (result.rest[0]?.to ?? 0) - (result.restScannedRecords ?? 0)
+    expect(result.scannedRecords).toBe(2_000 - unreadCount)
+    expect(result.matchedRecords).toBe(1_000 - unreadCount)
+  })
+
+  it('rejects a start at a group that has no committed offsets', async () => {
+    await expect(run(clientOn(topic()), { from: { type: 'group', groupId: 'nope' } })).rejects.toThrow(
+      'Group nope has no committed offsets for t.',
+    )
   })
 
   it('keeps the offset order of a partition if its timestamps decrease', async () => {

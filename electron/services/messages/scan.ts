@@ -126,6 +126,8 @@ function mergeOptionsFor({ input, clock }: ScanOptions): Omit<MergeOptions, 'max
 
 function progressOf({ run, plan, startedAtMs }: ScanState, { clock, input }: ScanOptions): ScanEvent {
   const isLive = input.from.type === 'live'
+  const sumOf = (counter: 'scannedRecords' | 'matchedRecords' | 'restScannedRecords') =>
+    run.cursors.reduce((sum, cursor) => sum + cursor[counter], 0)
   return {
     type: 'progress',
     partitions: [
@@ -149,8 +151,9 @@ function progressOf({ run, plan, startedAtMs }: ScanState, { clock, input }: Sca
           skipped: null,
         })),
     ],
-    scannedRecords: run.scannedRecords,
-    matchedRecords: run.matchedRecords,
+    scannedRecords: sumOf('scannedRecords'),
+    matchedRecords: sumOf('matchedRecords'),
+    restScannedRecords: sumOf('restScannedRecords'),
     scannedBytes: run.scannedBytes,
     elapsedMs: Math.round(clock.monotonicMs() - startedAtMs),
     rest: remainingRanges(run, plan),

@@ -87,6 +87,7 @@ const read = (scannedRecords: number, rest: { partition: number; from: number; t
         partitions: [],
         scannedRecords,
         matchedRecords: 3,
+        restScannedRecords: 0,
         scannedBytes: 9,
         elapsedMs: 5,
         rest,

@@ -55,15 +55,17 @@ export function continueWithAddedFilters(
   if (matching?.isComplete !== true) return null
   const { rows } = matching
   const isNeeded = (partition: number) => next.partitions.length === 0 || next.partitions.includes(partition)
+  const ranges = model.rest.filter(({ partition }) => isNeeded(partition))
   return {
     model: {
       ...resumed,
+      rest: ranges,
       rows,
       matchedRecords: rows.length,
       restRowCount: rows.length,
       before: { ...resumed.before, rowCount: rows.length, matchedRecords: rows.length },
     },
-    ranges: model.rest.filter(({ partition }) => isNeeded(partition)),
+    ranges,
   }
 }
 

@@ -40,7 +40,7 @@ describe('a scan', () => {
 
   it('adds rows and counters when it continues after its limit, and keeps earlier failures', () => {
     const input = { from: { type: 'earliest' } } as const
-    const facts = { matchedRecords: 2, scannedBytes: 10, elapsedMs: 5, rest: [] }
+    const facts = { matchedRecords: 2, restScannedRecords: 0, scannedBytes: 10, elapsedMs: 5, rest: [] }
     const one = { partition: 0, fromOffset: 0, toOffset: 4, position: 2, error: null, skipped: null }
     const failed = {
       partition: 1,
@@ -85,8 +85,9 @@ describe('a scan', () => {
         {
           type: 'progress',
           partitions: [],
-          scannedRecords: 2,
-          matchedRecords: 2,
+          scannedRecords: 5,
+          matchedRecords: 4,
+          restScannedRecords: 3,
           scannedBytes: 0,
           elapsedMs: 0,
           rest,
@@ -97,6 +98,9 @@ describe('a scan', () => {
     )
     expect(stopped).toMatchObject({ end: null, rest })
     expect(names(resume(stopped).rows)).toEqual(['0@0', '0@1'])
+    expect(resume(stopped).before).toMatchObject({ scannedRecords: 2, matchedRecords: 2 })
+    // The user can stop again before the next progress report.
+    expect(resume(stopped).rest).toEqual(rest)
   })
 
   it('adds live records at the top and drops the oldest', () => {
@@ -110,7 +114,14 @@ describe('a scan', () => {
 
   it('counts skipped batches over all runs, with the first one per partition', () => {
     const input = { from: { type: 'earliest' } } as const
-    const facts = { scannedRecords: 0, matchedRecords: 0, scannedBytes: 0, elapsedMs: 0, rest: [] }
+    const facts = {
+      scannedRecords: 0,
+      matchedRecords: 0,
+      restScannedRecords: 0,
+      scannedBytes: 0,
+      elapsedMs: 0,
+      rest: [],
+    }
     const at = (partition: number, offset: number, batchCount: number) =>
       ({
         partition,

@@ -38,6 +38,8 @@ export interface ScanModel {
   /** The ranges after the first `restRowCount` rows. The next run reads these ranges. */
   readonly rest: readonly ScanRange[]
   readonly restRowCount: number
+  /** Number of `scannedRecords` in `rest`. */
+  readonly restScannedRecords: number
   readonly before: Totals
 }
 
@@ -60,6 +62,7 @@ export const EMPTY_SCAN: ScanModel = {
   end: null,
   rest: [],
   restRowCount: 0,
+  restScannedRecords: 0,
   before: ZERO_TOTALS,
 }
 
@@ -89,6 +92,7 @@ export function applyEvents(
         elapsedMs: before.elapsedMs + event.elapsedMs,
         rest: event.rest,
         restRowCount: rowCount,
+        restScannedRecords: event.restScannedRecords,
       }
     } else next = { ...next, end: event.reason, rest: event.rest, restRowCount: rowCount }
   }
@@ -97,15 +101,28 @@ export function applyEvents(
 
 /**
  * Returns the start model of a run that continues the previous run. It does not contain rows after the last progress
- * report, because the next run reads them again.
+ * report, and does not count the records in `rest`, because the next run reads them again.
  */
 export function resume(model: ScanModel): ScanModel {
   const rows = model.rows.slice(0, model.restRowCount)
-  const { scannedRecords, matchedRecords, scannedBytes, elapsedMs } = model
+  const { scannedBytes, elapsedMs } = model
+  const counts = {
+    scannedRecords: model.scannedRecords - model.restScannedRecords,
+    matchedRecords: rows.length,
+  }
   const skipped = skippedBatches(model)
-  const before = { rowCount: rows.length, scannedRecords, matchedRecords, scannedBytes, elapsedMs, skipped }
+  const before = { rowCount: rows.length, ...counts, scannedBytes, elapsedMs, skipped }
   const partitions = model.partitions.map((one) => ({ ...one, skipped: null }))
-  return { ...model, rows, partitions, end: null, rest: [], restRowCount: rows.length, before }
+  return {
+    ...model,
+    ...counts,
+    rows,
+    partitions,
+    end: null,
+    restRowCount: rows.length,
+    restScannedRecords: 0,
+    before,
+  }
 }
 
 /** Returns the number of records that a live tail has not read yet. */
