@@ -1,5 +1,6 @@
 import { compareValues } from './compare-values.ts'
 import { AppError } from './errors.ts'
+import { escapedTextPattern } from './escaped-text.ts'
 import type { RecordFilter } from './messages.ts'
 
 /**
@@ -16,8 +17,11 @@ export function compileTextTest({
   switch (operator) {
     case 'exists':
       return () => true
-    case 'contains':
-      return (text) => fold(text).includes(searchText)
+    case 'contains': {
+      const source = escapedTextPattern(value, isCaseSensitive)
+      const escaped = source === null ? null : parsePattern(source, isCaseSensitive)
+      return (text) => fold(text).includes(searchText) || escaped?.test(text) === true
+    }
     case 'equals':
       return (text) => fold(text) === searchText || compareValues(text, value) === 0
     case 'less':

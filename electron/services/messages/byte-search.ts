@@ -1,4 +1,5 @@
 /** Searches for a text in UTF-8 bytes. */
+import { escapedTextPattern } from '#contract/escaped-text'
 
 /** Returns the position of the first match, or -1. */
 export type ByteSearch = (bytes: Buffer) => number
@@ -6,7 +7,25 @@ export type ByteSearch = (bytes: Buffer) => number
 /** Size of the chunks that are converted to text for a search. */
 const SEARCH_CHUNK_BYTES = 16 * 1024
 
+const UNICODE_ESCAPE = Buffer.from('\\u')
+const SLASH_ESCAPE = Buffer.from('\\/')
+
+/** The search also finds the text if JSON escapes some of its characters. */
 export function compileByteSearch(text: string, isCaseSensitive: boolean): ByteSearch {
+  const search = compileLiteralSearch(text, isCaseSensitive)
+  const source = escapedTextPattern(text, isCaseSensitive)
+  if (source === null) return search
+  const pattern = new RegExp(source, isCaseSensitive ? 'u' : 'iu')
+  return (bytes) => {
+    const position = search(bytes)
+    if (position >= 0 || !(bytes.includes(UNICODE_ESCAPE) || bytes.includes(SLASH_ESCAPE))) return position
+    const haystack = bytes.toString('utf8')
+    const index = haystack.search(pattern)
+    return index < 0 ? index : Buffer.byteLength(haystack.slice(0, index))
+  }
+}
+
+function compileLiteralSearch(text: string, isCaseSensitive: boolean): ByteSearch {
   const lowerCase = text.toLowerCase()
   if (isCaseSensitive || lowerCase === text.toUpperCase()) {
     const needle = Buffer.from(text, 'utf8')

@@ -40,7 +40,7 @@ export function compilePredicate(source: string): RecordTest {
         if (record.valueStart < 0 && isTypeError(cause)) return false
         throw new AppError(
           'invalid-input',
-          `The condition failed in partition ${partition} at offset ${record.offset}: ${errorMessageOf(cause)}`,
+          `The condition failed in partition ${partition} at offset ${record.offset}: ${errorMessageOf(cause)}.`,
         )
       }
     },
@@ -88,7 +88,7 @@ function compile(source: string, context: vm.Context): (...args: Arguments) => u
       ...args: Arguments
     ) => unknown
   } catch (cause) {
-    throw new AppError('invalid-input', `The condition cannot be read: ${errorMessageOf(cause)}`)
+    throw new AppError('invalid-input', `The condition cannot be read: ${errorMessageOf(cause)}.`)
   }
 }
 
@@ -146,5 +146,7 @@ function isTypeError(cause: unknown): boolean {
 /** Errors from the context are not instances of `Error` in this process, so only their message is read. */
 function errorMessageOf(cause: unknown): string {
   const message: unknown = typeof cause === 'object' && cause !== null ? Reflect.get(cause, 'message') : cause
-  return typeof message === 'string' ? message.slice(0, 500) : 'it threw something that is not an error'
+  return typeof message === 'string'
+    ? message.slice(0, 500).replace(/\.$/, '')
+    : 'it threw something that is not an error'
 }

@@ -54,6 +54,13 @@ function targetTest(filter: RecordFilter): RecordTest {
   const { target } = filter
   const condition = compileTextTest(filter)
   if (target.type === 'field') return fieldTest({ ...filter, path: target.path }, condition)
+  if (target.type === 'header' && filter.operator === 'exists') {
+    // A header with a null value exists too.
+    return {
+      canMatch: () => true,
+      matches: (record) => record.headers().some(({ key }) => key === target.name),
+    }
+  }
   return {
     canMatch: () => true,
     matches: (record, partition) => readTarget(record, partition, target).some(condition),

@@ -2,10 +2,17 @@ import { describe, expect, it } from 'vitest'
 import { readBatchHeader } from '#broker/wire/record-batch'
 import { BatchRecords, encodeBatch } from '#broker/wire/record-batch-records'
 import { type RecordFilter, type ScanInput, searchFilter } from '#contract/messages'
+import { compileTextTest } from '#contract/text-test'
 import { DecodedRecord } from './decoded-record.ts'
 import { RecordMatcher } from './record-matcher.ts'
 
-const RECORDS = [
+interface TestRecord {
+  readonly key: string | null
+  readonly value: string | null
+  readonly headers: { key: string; value: Buffer | null }[]
+}
+
+const RECORDS: readonly TestRecord[] = [
   {
     key: 'c-1',
     value: '{"id":9007199254740993,"customer":{"name":"Ada"},"total":5990,"items":[{"sku":"lamp"}]}',
@@ -19,7 +26,7 @@ const RECORDS = [
 /** Returns the offsets of the matching records. Also checks that the batch filter does not exclude a match. */
 function matchingOffsets(
   { formats, ...conditions }: Partial<Pick<ScanInput, 'filters' | 'predicate' | 'formats'>>,
-  source: readonly (typeof RECORDS)[number][] = RECORDS,
+  source: readonly TestRecord[] = RECORDS,
 ) {
   const matcher = new RecordMatcher({ filters: [], predicate: '', ...conditions })
   const batch = encodeBatch({
@@ -65,6 +72,27 @@ describe('a text search', () => {
     expect(matchingOffsets({ filters: [searchFilter(text)] })).toEqual(expected)
   })
 
+  it.each([
+    ['zürich', false, [0, 1]],
+    ['Zürich', true, [0]],
+    ['http://x?a=1', false, [2]],
+    ['🙂', true, [3]],
+    ['zärich', false, []],
+  ])('finds characters that JSON escapes: %s', (text, isCaseSensitive, expected) => {
+    const records = ['Z\\u00fcrich', 'Z\\u00DCRICH', 'http:\\/\\/x?a\\u003d1', '\\ud83d\\ude42'].map(
+      (json) => ({
+        key: 'k',
+        value: `{"text":"${json}"}`,
+        headers: [],
+      }),
+    )
+    const search = searchFilter(text, isCaseSensitive)
+    expect(matchingOffsets({ filters: [search] }, records)).toEqual(expected)
+    // The UI tests loaded rows with this function.
+    const test = compileTextTest(search)
+    expect(records.flatMap(({ value }, offset) => (test(value) ? [offset] : []))).toEqual(expected)
+  })
+
   it('can be case-sensitive, and can search only the key', () => {
     expect(matchingOffsets({ filters: [searchFilter('ada', true)] })).toEqual([])
     expect(matchingOffsets({ filters: [searchFilter('Ada', true)] })).toEqual([0])
@@ -73,6 +101,16 @@ describe('a text search', () => {
 })
 
 describe('a filter', () => {
+  it('finds a header whose value is null', () => {
+    const records = [[], [{ key: 'retry', value: null }]].map((headers) => ({
+      key: 'k',
+      value: 'v',
+      headers,
+    }))
+    const exists = filter({ type: 'header', name: 'retry' }, 'exists')
+    expect(matchingOffsets({ filters: [exists] }, records)).toEqual([1])
+  })
+
   it('compares numbers of a JSON field exactly', () => {
     expect(matchingOffsets({ filters: [filter(field('id'), 'equals', '9007199254740993')] })).toEqual([0])
     expect(matchingOffsets({ filters: [filter(field('id'), 'greater', '9007199254740992')] })).toEqual([0])
@@ -153,7 +191,7 @@ describe('a JavaScript condition', () => {
 
   it.each([
     ['value.total >', /cannot be read/],
-    ['value.none.deeper', /failed in partition 3 at offset 0: .*undefined/],
+    ['value.none.deeper', /failed in partition 3 at offset 0: .*undefined.*\.$/],
     ["import('node:fs')", /cannot use import/],
     ["Function('return process')()", /failed in partition 3 at offset 0/],
   ])('is rejected with the reason: %s', (predicate, message) => {
@@ -170,7 +208,7 @@ describe('a JavaScript condition', () => {
 
   it('is stopped after the time limit, and the error names the record', () => {
     expect(() => matchingOffsets({ predicate: 'while (offset === 1) {}; return true' })).toThrow(
-      /did not finish.*offset 1/,
+      /did not finish.*partition 3 at offset 1/,
     )
     expect(() =>
       matchingOffsets({ filters: [filter({ type: 'value' }, 'matches', '^(\\w+\\s?)+$')], predicate: '' }),

@@ -14,6 +14,7 @@ export class RecordMatcher {
   readonly isFiltering: boolean
   readonly #tests: readonly RecordTest[]
   readonly #timeLimit: TimeLimit | null
+  #currentPartition = -1
   #currentOffset = -1
 
   /** @throws AppError invalid-input for an invalid condition. */
@@ -36,6 +37,7 @@ export class RecordMatcher {
 
   /** Returns true if the record passes all conditions. Pass the decoded view of the record. */
   matches(record: RecordView, partition: number): boolean {
+    this.#currentPartition = partition
     this.#currentOffset = record.offset
     return this.#tests.every((test) => test.matches(record, partition))
   }
@@ -52,7 +54,7 @@ export class RecordMatcher {
       if (!(error instanceof TimeLimitError)) throw error
       throw new AppError(
         'invalid-input',
-        `The condition did not finish within ${MAX_SLICE_MS / 1_000} s. It was testing the record at offset ${this.#currentOffset}.`,
+        `The condition did not finish within ${MAX_SLICE_MS / 1_000} s. It was testing the record in partition ${this.#currentPartition} at offset ${this.#currentOffset}.`,
       )
     }
   }

@@ -54,3 +54,8 @@ describe('the start of a preview', () => {
     expect(long.slice(previewStart(long, { start: 400, end: 406 }))).toMatch(/^(x ){6}needle$/)
   })
 })
+
+it('highlights a match that JSON escapes', () => {
+  const search = { target: { type: 'any' }, operator: 'contains', value: 'zürich', isNegated: false } as const
+  expect(highlighterFor([search], false)('"Z\\u00fcrich"', 'value')).toEqual([{ start: 1, end: 12 }])
+})

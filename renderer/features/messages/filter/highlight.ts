@@ -1,4 +1,5 @@
 /** Finds the parts of keys and values that the conditions search for. */
+import { escapedTextPattern } from '#contract/escaped-text'
 import type { Condition } from '../../../domain/record-filter/condition.ts'
 
 /** The range of a match in the text: `start` is inclusive, `end` is exclusive. */
@@ -41,7 +42,7 @@ function patternFor(
 ): RegExp | null {
   const sources = conditions
     .filter(({ target, isNegated }) => !isNegated && (target.type === 'any' || target.type === part))
-    .flatMap(sourceOf)
+    .flatMap((condition) => sourceOf(condition, isCaseSensitive))
   if (sources.length === 0) return null
   try {
     return new RegExp(sources.join('|'), isCaseSensitive ? 'gu' : 'giu')
@@ -50,9 +51,10 @@ function patternFor(
   }
 }
 
-function sourceOf({ operator, value }: Condition): readonly string[] {
+function sourceOf({ operator, value }: Condition, isCaseSensitive: boolean): readonly string[] {
   if (value === '') return []
-  if (operator === 'contains' || operator === 'equals') return [escapePattern(value)]
+  if (operator === 'contains' || operator === 'equals')
+    return [escapedTextPattern(value, isCaseSensitive) ?? escapePattern(value)]
   return operator === 'matches' && isFast(value) ? [`(?:${value})`] : []
 }
 
