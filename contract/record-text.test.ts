@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { recordAsCsv, recordAsJson, type TextRecord } from './record-text.ts'
+import { recordAsColumns, recordAsCsv, recordAsJson, type TextRecord } from './record-text.ts'
 
 const record: TextRecord = {
   partition: 3,
@@ -30,6 +30,21 @@ describe('records as text', () => {
 
   it('writes a record as CSV with quoted cells', () => {
     const text = recordAsCsv({ ...record, headers: [], value: { kind: 'text', text: 'two\nlines' } })
-    expect(text).toBe('3,12,1700000000000123456,"a ""b"", c",[],"two\nlines"\r\n')
+    expect(text).toBe('3,12,1700000000000123456,"a ""b"", c",[],"two\nlines",,\r\n')
+  })
+
+  it('marks base64, so that it cannot be confused with text', () => {
+    const binary: TextRecord = { ...record, value: { kind: 'binary', text: '/w==' } }
+    for (const text of [recordAsJson(binary), recordAsColumns(binary)]) {
+      expect(JSON.parse(text)).toMatchObject({ value: '/w==', valueEncoding: 'base64' })
+      expect(text).not.toContain('keyEncoding')
+    }
+    expect(recordAsJson(binary)).toContain('"value":"3q2+7w==","valueEncoding":"base64"')
+    expect(recordAsCsv(binary)).toMatch(/,\/w==,,base64\r\n$/)
+  })
+
+  it('writes different CSV cells for null and empty', () => {
+    const payloads = { key: { kind: 'null', text: '' }, value: { kind: 'empty', text: '' } } as const
+    expect(recordAsCsv({ ...record, ...payloads, headers: [] })).toBe('3,12,1700000000000123456,,[],"",,\r\n')
   })
 })

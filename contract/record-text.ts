@@ -15,9 +15,12 @@ export interface TextRecord extends Pick<RecordPreview, 'partition' | 'offset' |
   readonly headers: readonly { readonly key: string; readonly value: TextPayload }[]
 }
 
-/** Returns the record as one line of JSON. JSON payloads are copied unchanged, so numbers keep all digits. */
+/**
+ * Returns the record as one line of JSON. JSON payloads are copied unchanged, so numbers keep all digits.
+ * A binary payload is base64, and has a field such as `"valueEncoding":"base64"`.
+ */
 export function recordAsJson({ partition, offset, timestampMs, key, value, headers }: TextRecord): string {
-  return `{"partition":${partition},"offset":${offset},"timestamp":${timestampMs},"key":${payloadAsJson(key)},"headers":${headersAsJson(headers)},"value":${payloadAsJson(value)}}`
+  return `{"partition":${partition},"offset":${offset},"timestamp":${timestampMs},"key":${payloadAsJson(key)},"headers":${headersAsJson(headers)},"value":${payloadAsJson(value)}${encodingField('key', key)}${encodingField('value', value)}}`
 }
 
 /**
@@ -26,27 +29,44 @@ export function recordAsJson({ partition, offset, timestampMs, key, value, heade
  */
 export function recordAsColumns({ partition, offset, timestampMs, key, value, headers }: TextRecord): string {
   const column = ({ kind, text }: TextPayload) => (kind === 'null' ? 'null' : JSON.stringify(text))
-  return `{"partition":${partition},"offset":${offset},"timestamp":${timestampMs},"key":${column(key)},"headers":${JSON.stringify(headersAsJson(headers))},"value":${column(value)}}`
+  return `{"partition":${partition},"offset":${offset},"timestamp":${timestampMs},"key":${column(key)},"headers":${JSON.stringify(headersAsJson(headers))},"value":${column(value)}${encodingField('key', key)}${encodingField('value', value)}}`
 }
 
 /** The header line of CSV files. */
-export const CSV_HEADER = 'partition,offset,timestamp,key,headers,value\r\n'
+export const CSV_HEADER = 'partition,offset,timestamp,key,headers,value,keyEncoding,valueEncoding\r\n'
 
-/** Returns the record as a line of CSV (RFC 4180). Null payloads and empty payloads become empty cells. */
+/** Returns the record as a line of CSV (RFC 4180). A null payload is an empty cell, and an empty payload is `""`. */
 export function recordAsCsv({ partition, offset, timestampMs, key, value, headers }: TextRecord): string {
-  const cells = [partition, offset, timestampMs, key.text, headersAsJson(headers), value.text]
-  return `${cells.map((cell) => csvCell(String(cell))).join(',')}\r\n`
+  const cells = [
+    partition,
+    offset,
+    timestampMs,
+    payloadAsCsv(key),
+    csvCell(headersAsJson(headers)),
+    payloadAsCsv(value),
+  ]
+  const encodings = [key, value].map(({ kind }) => (kind === 'binary' ? 'base64' : ''))
+  return `${[...cells, ...encodings].join(',')}\r\n`
 }
 
 /** The result is a list, because several headers can have the same key. */
 function headersAsJson(headers: TextRecord['headers']): string {
-  return `[${headers.map(({ key, value }) => `{"key":${JSON.stringify(key)},"value":${payloadAsJson(value)}}`).join(',')}]`
+  return `[${headers.map(({ key, value }) => `{"key":${JSON.stringify(key)},"value":${payloadAsJson(value)}${encodingField('value', value)}}`).join(',')}]`
 }
 
 function payloadAsJson({ kind, text }: TextPayload): string {
   if (kind === 'null') return 'null'
   // In valid JSON, line breaks occur only between values, never inside strings.
   return kind === 'json' ? text.replace(/[\r\n]+/g, ' ') : JSON.stringify(text)
+}
+
+/** Without this field, a reader cannot tell base64 from text. */
+function encodingField(part: 'key' | 'value', { kind }: TextPayload): string {
+  return kind === 'binary' ? `,"${part}Encoding":"base64"` : ''
+}
+
+function payloadAsCsv({ kind, text }: TextPayload): string {
+  return kind === 'empty' ? '""' : csvCell(text)
 }
 
 function csvCell(text: string): string {

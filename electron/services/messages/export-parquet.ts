@@ -15,10 +15,11 @@ const MAX_RECORD_BYTES = 128 * 1024 * 1024
 const DUCKDB_LIMITS = { threads: '1', memory_limit: '1GB' } as const
 
 /**
- * All payloads are stored as text, without changes. Binary payloads are stored as base64. The headers are a JSON list.
+ * All payloads are stored as text, without changes. Binary payloads are stored as base64, and their encoding
+ * column says so. The headers are a JSON list.
  */
 const COLUMNS =
-  "{partition:'INTEGER','offset':'BIGINT','timestamp':'BIGINT',key:'VARCHAR',headers:'VARCHAR',value:'VARCHAR'}"
+  "{partition:'INTEGER','offset':'BIGINT','timestamp':'BIGINT',key:'VARCHAR',headers:'VARCHAR',value:'VARCHAR',keyEncoding:'VARCHAR',valueEncoding:'VARCHAR'}"
 
 /** @throws AppError as `exportRecords`; unsupported when DuckDB is not available. */
 export async function* exportParquet(options: Omit<ExportOptions, 'format'>): AsyncGenerator<ExportProgress> {

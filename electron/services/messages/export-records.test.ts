@@ -97,7 +97,7 @@ describe('an export', () => {
   it('writes valid JSON, and CSV with a header', async () => {
     expect(JSON.parse((await run('all.json', 'json')).text)).toHaveLength(COUNT)
     const csv = (await run('all.csv', 'csv')).text.split('\r\n')
-    expect(csv[0]).toBe('partition,offset,timestamp,key,headers,value')
+    expect(csv[0]).toBe('partition,offset,timestamp,key,headers,value,keyEncoding,valueEncoding')
     expect(csv).toHaveLength(COUNT + 2)
   })
 
@@ -111,7 +111,7 @@ describe('an export', () => {
     const rows = reader.getRowObjects()
     connection.closeSync()
     expect(rows).toHaveLength(COUNT)
-    expect(rows[0]).toMatchObject({ key: 'k0', value: null, headers: '[]' })
+    expect(rows[0]).toMatchObject({ key: 'k0', value: null, headers: '[]', valueEncoding: null })
     expect(rows.at(-1)).toMatchObject({ offset: BigInt(COUNT - 1), value: VALUE })
     expect(fs.readdirSync(folder).filter((name) => name.includes('.records'))).toEqual([])
   })
