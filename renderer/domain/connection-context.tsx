@@ -1,5 +1,5 @@
-import { queryOptions, useQuery } from '@tanstack/react-query'
-import { createContext, type ReactNode, useCallback, useContext, useMemo } from 'react'
+import { queryOptions, useQuery, useQueryClient } from '@tanstack/react-query'
+import { createContext, type ReactNode, useCallback, useContext, useEffect, useMemo } from 'react'
 import type { AppClient } from '#contract'
 import { type ConnectionProfile, type ConnectionState, type GuardMode } from '#contract/connections'
 import { ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
@@ -42,6 +42,12 @@ export function ConnectionsProvider(props: { readonly currentId: string; readonl
   const { data } = useQuery(connectionQueries.list(client))
   const openStream = useCallback((signal: AbortSignal) => client.connections.watch({}, { signal }), [client])
   const { items } = useStream(openStream, { capacity: MAX_STATE_CHANGES, reopens: true })
+  const queries = useQueryClient()
+  const localState = items.findLast(({ id }) => id === LOCAL_CONNECTION_ID)?.state
+  // The profile of the local cluster has an address only while the cluster runs.
+  useEffect(() => {
+    if (localState !== undefined) void queries.invalidateQueries({ queryKey: connectionQueries.all })
+  }, [queries, localState])
   const value = useMemo((): Connections => {
     const profiles = data ?? []
     return {
