@@ -25,6 +25,14 @@ export const SHORTCUTS: readonly ShortcutGroup[] = [
     ],
   },
   {
+    title: 'Messages',
+    shortcuts: [
+      { keys: 'mod+Enter', description: 'Search the whole range, or send the message' },
+      { keys: 'mod+.', description: 'Stop the search or the live tail' },
+      { keys: 'Home', description: 'Show the newest records of the live tail' },
+    ],
+  },
+  {
     title: 'Tabs',
     shortcuts: [
       { keys: 'mod+w', description: 'Close the tab' },

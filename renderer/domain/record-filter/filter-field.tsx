@@ -1,6 +1,7 @@
 /** One field for all conditions on records. Each condition is a chip. A record must match all conditions. */
 import { Search, X } from 'lucide-react'
 import { useId, useState } from 'react'
+import { flushSync } from 'react-dom'
 import { cx } from '../../lib/cx.ts'
 import { usePageState } from '../../navigation/page-state.ts'
 import { Tooltip } from '../../ui/tooltip.tsx'
@@ -47,6 +48,10 @@ export function FilterField(props: FilterFieldProps) {
     onChange,
     onFocusRows,
   })
+  const closeCode = () => {
+    flushSync(() => setCode(null))
+    input.input.current?.focus()
+  }
   const isOpen = isFocused && !isCode && input.suggestions.length > 0
   return (
     <div
@@ -64,9 +69,9 @@ export function FilterField(props: FilterFieldProps) {
           onChange={setCode}
           onSubmit={(scope) => {
             onChange({ predicate: code.trim(), scope })
-            setCode(null)
+            closeCode()
           }}
-          onCancel={() => setCode(null)}
+          onCancel={closeCode}
         />
       ) : (
         <div className="filter-conditions">

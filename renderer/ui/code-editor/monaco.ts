@@ -29,6 +29,11 @@ export function loadMonaco(): typeof monaco {
     })
     applyTextSchemas()
     registerCompletion(monaco)
+    // Monaco uses Ctrl+K as the first key of some commands. Without a command, the key opens the command palette.
+    monaco.editor.addKeybindingRule({
+      keybinding: monaco.KeyMod.CtrlCmd | monaco.KeyCode.KeyK,
+      command: null,
+    })
   }
   return monaco
 }

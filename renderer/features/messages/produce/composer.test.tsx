@@ -82,6 +82,17 @@ function Page({ topic, copy }: { readonly topic: string; readonly copy: Partial<
 const EDITOR_LOADS = { timeout: 20_000 }
 
 describe('the composer', () => {
+  it('removes a problem when the user changes the draft', async () => {
+    const { screen } = await open('corrected')
+    const key = screen.getByRole('combobox', { name: 'Key', exact: true })
+    await key.fill('{{nope}}')
+    await screen.getByRole('button', { name: /^Send/ }).click()
+    const problem = screen.getByRole('alert').filter({ hasText: 'not a template value' })
+    await expect.element(problem).toBeVisible()
+    await key.fill('k')
+    await expect.element(problem).not.toBeInTheDocument()
+  })
+
   it('shows the partition of the key while typing, and sends with Ctrl+Enter', async () => {
     const { screen, sent } = await open('typing')
     const key = screen.getByRole('combobox', { name: 'Key', exact: true })

@@ -203,7 +203,12 @@ function useMessageForm({ topic, onSent }: ComposerProps) {
   const keyText = prepared.record.key.type === 'text' ? prepared.record.key.text : ''
   return {
     draft,
-    setDraft,
+    setDraft: (next: typeof draft) => {
+      // The problem describes the previous draft.
+      if (blockingProblems.length > 0) sender.setProblem(null)
+      setBlockingProblems([])
+      setDraft(next)
+    },
     prepared,
     keySchema: keySchema.schema,
     valueSchema: valueSchema.schema,
