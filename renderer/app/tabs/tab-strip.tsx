@@ -9,6 +9,7 @@ import { pageRoutes, routes } from '../../navigation/routes.ts'
 import type { OpenTab } from '../../navigation/tab-model.ts'
 import { closeOpenTab, deactivateTab, keepTabOpen, tabStore, visitPage } from '../../navigation/tab-store.ts'
 import { ContextMenu, type MenuEntry } from '../../ui/menu.tsx'
+import { MiddleText } from '../../ui/middle-text.tsx'
 import { pageAt, pageNamed } from '../features.ts'
 import './tab-strip.css'
 
@@ -88,7 +89,9 @@ function Tab({ tab, isActive, onShow, onClose, onMenu }: TabProps) {
         onDoubleClick={() => keepTabOpen(tab.path)}
       >
         {page?.icon}
-        <span className="truncate">{title}</span>
+        <span className="truncate">
+          <MiddleText text={title} />
+        </span>
       </button>
       <button type="button" className="page-tab-close" aria-label={`Close ${title}`} onClick={onClose}>
         <X size={12} aria-hidden="true" />

@@ -3,6 +3,7 @@ import { ValueChange } from '../../domain/value-change.tsx'
 import { Timestamp } from '../../domain/values.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
+import { MiddleText } from '../../ui/middle-text.tsx'
 import { propertyValues } from './property-values.ts'
 import { UndoCell } from './undo-cell.tsx'
 
@@ -22,8 +23,8 @@ export const activityColumns: readonly Column<ActivityEntry>[] = [
     minWidth: 160,
     isFlexible: true,
     cell: ({ objectName }) => (
-      <span className="mono truncate" title={objectName}>
-        {objectName}
+      <span className="mono truncate fill" title={objectName}>
+        <MiddleText text={objectName} />
       </span>
     ),
   },

@@ -67,6 +67,7 @@ function latencyText(ms: number | null): string {
 
 /** Maximum number of bars. More bars would be too narrow. */
 const MAX_BARS = 24
+const MAX_BAR_HEIGHT_PX = 28
 
 /** The record count per partition. Hot keys cause skew. */
 function PartitionBars({
@@ -89,7 +90,7 @@ function PartitionBars({
           const percent = storedCount === 0 ? 0 : Math.round((count / storedCount) * 100)
           return (
             <li key={partition} title={`Partition ${partition}: ${formatInteger(count)} records`}>
-              <span className="run-bar" style={{ height: `${(count / maxCount) * 100}%` }} />
+              <span className="run-bar" style={{ height: (count / maxCount) * MAX_BAR_HEIGHT_PX }} />
               <span className="figure">
                 <b>{partition}</b> {visibleCounts.length <= 8 && `${percent} %`}
               </span>

@@ -31,7 +31,7 @@ export function RunSettings({ settings, isRunning, onChange }: RunSettingsProps)
       <fieldset disabled={isRunning} title={isRunning ? 'Stop the run to change the keys.' : undefined}>
         <SelectField
           label="Keys"
-          width={168}
+          width={184}
           value={settings.distribution}
           options={DISTRIBUTIONS}
           onChange={(distribution) => onChange({ ...settings, distribution })}
