@@ -32,7 +32,9 @@ test('shows the bytes of a value that is not valid UTF-8', async ({ loupe: { pag
   await expect(inspectorOf(page)).toContainText('The bytes are not valid UTF-8.')
 })
 
-test('shows the first records of a topic that was empty', async ({ loupe: { page } }) => {
+test('shows the first records of a topic that was empty, and counts later ones', async ({
+  loupe: { page },
+}) => {
   await goTo(page, 'Local cluster')
   await withKafkaClient(await bootstrapOf(page), async (client) => {
     await createTopic(client, { name: 'e2e.empty', values: [] })
@@ -40,9 +42,18 @@ test('shows the first records of a topic that was empty', async ({ loupe: { page
     await expect(page.getByText('No records yet')).toBeVisible()
     const producer = client.producer()
     await producer.send({ topic: 'e2e.empty', key: null, value: Buffer.from('first record') })
+    await expect(gridOf(page, 'e2e.empty')).toContainText('first record')
+    await expect(page.getByRole('slider', { name: /^Records over time/ })).toBeVisible()
+    await producer.send({ topic: 'e2e.empty', key: null, value: Buffer.from('second record') })
     await producer.close()
   })
-  await expect(gridOf(page, 'e2e.empty')).toContainText('first record')
+  const filter = page.getByRole('combobox', { name: 'Filter records' })
+  await filter.fill('record')
+  await filter.press('Enter')
+  await expect(gridOf(page, 'e2e.empty')).toContainText('second record')
+  await filter.fill('second')
+  await expect(page.getByRole('option', { name: /The whole topic/ })).toContainText('2 records')
+  await filter.fill('')
 })
 
 test('opens a value of 8 MiB', async ({ loupe: { page } }) => {
@@ -69,7 +80,7 @@ test('explains that a range is after the end of the log', async ({ loupe: { page
   await page.getByRole('textbox', { name: 'From' }).fill('offset 900000')
   await page.keyboard.press('Enter')
   await expect(page.getByText('No records here')).toBeVisible()
-  await expect(page.getByText('e2e.bytes has no records in the selected range.')).toBeVisible()
+  await expect(page.getByText(/is after the end of the log\. The highest offset is 1\./)).toBeVisible()
   await page.getByRole('button', { name: 'From offset 900000' }).click()
   await page.getByRole('button', { name: 'All time' }).click()
   await expect(gridOf(page, 'e2e.bytes')).toContainText('text')
@@ -106,6 +117,7 @@ test('the live tail reports a partition whose broker is down, and resumes when t
   await goToAddress(page, '#/c/local/topics/e2e.single')
   const problem = page.getByRole('alert').filter({ hasText: /^Partition \d could not be read/ })
   await expect(problem).toBeVisible({ timeout: scaledMs(30_000) })
+  await expect(page.getByText('1 partition not readable')).toBeVisible()
   await expect(gridOf(page, 'e2e.single')).toContainText('three')
   await goTo(page, 'Local cluster')
   await page.getByRole('button', { name: 'Start broker 2' }).first().click()
@@ -126,6 +138,7 @@ test('keeps the loaded records of a topic that was deleted, and says so', async 
   )
   await goToAddress(page, '#/c/local/topics/e2e.bytes')
   await expect(page.getByRole('alert').filter({ hasText: 'Topic e2e.bytes was deleted.' })).toBeVisible()
+  await expect(page.getByText(/partitions? ha(s|ve) a leader/)).toHaveCount(0)
   await expect(gridOf(page, 'e2e.bytes')).toContainText('text')
   expect(pageErrors).toEqual([])
 })

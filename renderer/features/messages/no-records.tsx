@@ -1,5 +1,5 @@
 import { type Condition, conditionText } from '../../domain/record-filter/condition.ts'
-import { plural } from '../../lib/format-number.ts'
+import { formatInteger, plural } from '../../lib/format-number.ts'
 import { Button } from '../../ui/button.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { failedPartitions, skippedBatches } from './scan/scan-model.ts'
@@ -29,8 +29,26 @@ export function NoRecords(props: NoRecordsProps) {
     return <EmptyState title="Waiting for records">New records of {topic} appear here.</EmptyState>
   }
   if (state === 'idle') return null
+  if (props.isFiltered && model.matchedRecords > 0) {
+    return (
+      <EmptyState title={`${plural(model.matchedRecords, 'match', 'matches')} found, not listed yet`}>
+        The list is sorted by time. A match appears when the search has reached its time in all partitions.
+      </EmptyState>
+    )
+  }
   if (state === 'running') return <EmptyState title="Reading">No matching records yet.</EmptyState>
   const failed = failedPartitions(model)
+  const { from } = input ?? {}
+  const lastOffset = Math.max(-1, ...model.partitions.map(({ toOffset }) => toOffset - 1))
+  const isRead = failed.length === 0 && input?.to.type === 'latest'
+  if (isRead && from?.type === 'offset' && lastOffset >= 0 && from.offset > lastOffset) {
+    return (
+      <EmptyState title="No records here">
+        Offset {formatInteger(from.offset)} is after the end of the log. The highest offset is{' '}
+        {formatInteger(lastOffset)}.
+      </EmptyState>
+    )
+  }
   if (props.isFiltered) return <NoMatch {...props} failedCount={failed.length} />
   if (failed.length > 0) {
     const haveAllPartitionsFailed = model.partitions.every(({ error }) => error !== null)

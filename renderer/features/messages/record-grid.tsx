@@ -36,8 +36,9 @@ export function RecordGrid(props: RecordGridProps) {
   const isBusy = state === 'running' || state === 'idle'
   const hasFailed = state === 'failed'
   const visibleRows = scan.staleRows.length > 0 && (isBusy || hasFailed) ? scan.staleRows : model.rows
-  // Dims the previous results while the filter is invalid.
+  // Dims the previous results while the filter is invalid, and while a search has not found its first row.
   const isInvalid = hasFailed && scan.error?.code === 'invalid-input'
+  const isOutdated = visibleRows !== model.rows && !scan.staleRowsMatchFilter && props.isFiltered
   const held = useHeldRows(visibleRows, { isLive, total: model.matchedRecords })
   const { hold, release } = held
   const { rows, justSent } = useJustSent(held.rows, props)
@@ -59,7 +60,7 @@ export function RecordGrid(props: RecordGridProps) {
   }
   return (
     <div
-      className={cx('record-grid', isInvalid && 'record-grid--earlier')}
+      className={cx('record-grid', (isInvalid || isOutdated) && 'record-grid--earlier')}
       onKeyDownCapture={onKeyDown}
       // Hold back new rows of a live tail. Otherwise they would move the clicked row before the click ends.
       onPointerDownCapture={(event) => isInBody(event.target) && hold()}

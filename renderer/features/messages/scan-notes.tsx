@@ -3,7 +3,7 @@
  * complete.
  */
 import { useState } from 'react'
-import { errorMessage } from '../../domain/describe-error.tsx'
+import { errorMessage, useIsOutageError } from '../../domain/describe-error.tsx'
 import { formatPartitions } from '../../domain/partition-picker-text.ts'
 import { Button } from '../../ui/button.tsx'
 import { failedPartitions, type ScanModel, skippedBatches } from './scan/scan-model.ts'
@@ -19,9 +19,10 @@ export interface ScanNotesProps {
 export function ScanNotes({ scan, partitionCount, onRetry }: ScanNotesProps) {
   const { model, state, error } = scan
   const hasRows = model.rows.length > 0 || scan.staleRows.length > 0
+  const hasBanner = useIsOutageError(error)
   return (
     <>
-      {state === 'failed' && hasRows && error !== null && error.code !== 'invalid-input' && (
+      {state === 'failed' && !hasBanner && hasRows && error !== null && error.code !== 'invalid-input' && (
         <div className="scan-note scan-note--bad" role="alert">
           <span className="fill">Reading stopped. {errorMessage(error)}</span>
           <Button isSmall onClick={onRetry}>

@@ -198,7 +198,7 @@ function useHistogram(
   // to show its progress.
   const isSearch = input !== null && (input.filters.length > 0 || input.predicate !== '')
   const isStarting = scan.state === 'idle' || (scan.state === 'running' && scan.model.rows.length === 0)
-  const { data } = useQuery({
+  const { data, refetch } = useQuery({
     queryKey: [
       ...connectionKey(input?.connectionId ?? ('' as ScanInput['connectionId'])),
       'histogram',
@@ -214,7 +214,18 @@ function useHistogram(
     retry: false,
     placeholderData: keepPreviousData,
   })
-  return isLive ? null : (data ?? null)
+  const histogram = isLive ? null : (data ?? null)
+  const isOutdated = histogram !== null && scan.state === 'ended' && hasNewerRecords(scan, histogram)
+  useEffect(() => {
+    if (isOutdated) void refetch({ cancelRefetch: false })
+  }, [isOutdated, refetch])
+  return histogram
+}
+
+/** Returns true if the scan has read records that were written after the histogram was loaded. */
+function hasNewerRecords({ model }: Scan, { recordCount, toMs }: Histogram): boolean {
+  const ends = [model.rows[0], model.rows.at(-1)]
+  return model.scannedRecords > recordCount || ends.some((row) => Number(row?.timestampMs) >= toMs)
 }
 
 function rangeOf({ connectionId, topic, from, to, partitions, isolation }: ScanInput) {

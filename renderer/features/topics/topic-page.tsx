@@ -64,7 +64,7 @@ function OneTopic({ name }: { readonly name: string }) {
       views={
         isMissing ? undefined : (
           <>
-            {detail !== undefined && <HealthMark detail={detail} />}
+            {detail !== undefined && !isDeleted && <HealthMark detail={detail} />}
             <Tabs<TopicTab>
               id="topic"
               label={`Tabs of ${name}`}

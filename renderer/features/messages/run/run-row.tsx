@@ -11,6 +11,7 @@ import { formatInteger, plural } from '../../../lib/format-number.ts'
 import { Button } from '../../../ui/button.tsx'
 import { liveBars, recentRate } from '../scan/live-series.ts'
 import { failedPartitions, recordsBehind, type ScanModel } from '../scan/scan-model.ts'
+import { countText } from '../scan/scan-text.ts'
 import type { Scan } from '../scan/use-scan.ts'
 import { matchBars, readBars, type TimeBars } from './strip-model.ts'
 import { TimeStrip } from './time-strip.tsx'
@@ -27,21 +28,10 @@ export function RunRow(props: RunRowProps) {
   const { scan, isFiltered } = props
   const { model, state } = scan
   const isLive = scan.input?.from.type === 'live'
-  const matchCount =
-    scan.staleRowsMatchFilter && state !== 'failed'
-      ? Math.max(scan.staleRows.length, model.matchedRecords)
-      : model.matchedRecords
-  const count = isFiltered || isLive ? matchCount : model.rows.length
-  const isInvalid = state === 'failed' && scan.error?.code === 'invalid-input'
-  const noun = isInvalid
-    ? 'Not searched'
-    : isFiltered
-      ? plural(count, 'match', 'matches')
-      : plural(count, 'record')
   return (
     <div className="run-row" role="region" aria-label="Progress">
       <strong role="status" className="run-count">
-        {noun}
+        {countText(scan, isFiltered)}
       </strong>
       {isLive ? <LiveStrip {...props} /> : <RangeStrip {...props} />}
       <span className="secondary nowrap">
@@ -121,7 +111,12 @@ function LiveProgress({ scan }: { readonly scan: Scan }) {
   const { state, model, samples, input } = scan
   if (state === 'paused' && input !== null) return <PausedProgress model={model} input={input} />
   if (state !== 'running') return 'Stopped'
-  const lag = lagText(recordsBehind(model.partitions))
+  const failedCount = failedPartitions(model).length
+  // The end of an unreadable partition is unknown.
+  const lag =
+    failedCount > 0
+      ? `${plural(failedCount, 'partition')} not readable`
+      : lagText(recordsBehind(model.partitions))
   const rate = recentRate(samples)
   return (
     <span title="Records read per second in the last seconds, and records of the topic that were not read yet">

@@ -1,5 +1,7 @@
 import { describe, expect, it } from 'vitest'
-import { failedText, namePartitions, skippedText } from './scan-text.ts'
+import { AppError } from '#contract/errors'
+import { EMPTY_SCAN } from './scan-model.ts'
+import { countText, failedText, namePartitions, skippedText } from './scan-text.ts'
 
 const failed = (partition: number, error = 'It has no leader.') => ({
   partition,
@@ -37,5 +39,41 @@ describe('the text about unread partitions', () => {
     expect(skippedText([one, { ...one, partition: 4, batchCount: 2 }])).toBe(
       '3 batches of partitions 0, 4 were skipped. The first is at partition 0, offset 5: it is broken; it was skipped.',
     )
+  })
+})
+
+describe('the count of an incomplete scan', () => {
+  const payload = { kind: 'text', sizeBytes: 1, text: 'x', isTruncated: false } as const
+  const row = {
+    topicId: null,
+    partition: 0,
+    offset: 0,
+    timestampMs: 0,
+    timestampType: 'createTime',
+    key: payload,
+    value: payload,
+    headerCount: 0,
+    sizeBytes: 2,
+  } as const
+  const scan = {
+    input: null,
+    model: EMPTY_SCAN,
+    state: 'failed',
+    error: new AppError('not-connected', 'No broker responds.'),
+    staleRows: [row, row],
+    staleRowsMatchFilter: true,
+  } as const
+
+  it('counts the loaded rows that the list shows', () => {
+    expect(countText(scan, true)).toBe('2 loaded matches')
+    expect(countText(scan, false)).toBe('2 loaded records')
+  })
+
+  it('does not count the previous rows after a stop, because the list no longer shows them', () => {
+    expect(countText({ ...scan, state: 'ended', error: null }, true)).toBe('0 matches')
+  })
+
+  it('does not count rows that were not tested', () => {
+    expect(countText({ ...scan, staleRowsMatchFilter: false }, true)).toBe('Not searched')
   })
 })

@@ -1,11 +1,26 @@
-/** Short texts about partitions and batches that a scan could not read. */
+/** Short texts about the result of a scan, and about partitions and batches that it could not read. */
 import type { PartitionProgress } from '#contract/messages'
 import { formatPartitions } from '../../../domain/partition-picker-text.ts'
 import { formatInteger, plural } from '../../../lib/format-number.ts'
 import type { SkippedPartition } from './scan-model.ts'
+import type { ScanSnapshot } from './scan-session.ts'
 
 /** Maximum number of listed partitions. The other partitions are counted. */
 const MAX_NAMED = 5
+
+/** The number of records or matches. After a failure, it describes the loaded rows that the list still shows. */
+export function countText(scan: Omit<ScanSnapshot, 'samples'>, isFiltered: boolean): string {
+  const { model, state, staleRows, staleRowsMatchFilter } = scan
+  if (state === 'failed' && scan.error?.code === 'invalid-input') return 'Not searched'
+  if (state === 'failed' && staleRows.length > 0) {
+    if (!isFiltered) return plural(staleRows.length, 'loaded record')
+    return staleRowsMatchFilter ? plural(staleRows.length, 'loaded match', 'loaded matches') : 'Not searched'
+  }
+  const staleCount = staleRowsMatchFilter && state === 'running' ? staleRows.length : 0
+  const matchCount = Math.max(staleCount, model.matchedRecords)
+  if (isFiltered) return plural(matchCount, 'match', 'matches')
+  return plural(scan.input?.from.type === 'live' ? matchCount : model.rows.length, 'record')
+}
 
 /** Returns a list such as `0, 3, 6, 9, 12 and 328 more`. A short list has all partitions. */
 export function namePartitions(partitions: readonly number[]): string {

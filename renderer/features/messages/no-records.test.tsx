@@ -1,0 +1,37 @@
+import { expect, it } from 'vitest'
+import { renderWidget } from '../../testing/render-widget.tsx'
+import { NoRecords } from './no-records.tsx'
+import { EMPTY_SCAN } from './scan/scan-model.ts'
+import type { Scan } from './scan/use-scan.ts'
+
+const ignore = () => {}
+
+it('does not say “No match” while a match waits for the other partitions', async () => {
+  const scan: Scan = {
+    input: null,
+    model: { ...EMPTY_SCAN, scannedRecords: 900, matchedRecords: 1 },
+    state: 'paused',
+    error: null,
+    staleRows: [],
+    staleRowsMatchFilter: false,
+    samples: [],
+    pause: ignore,
+    continue: ignore,
+    stop: ignore,
+    readMore: ignore,
+  }
+  const screen = await renderWidget(
+    <NoRecords
+      scan={scan}
+      topic="orders"
+      isFiltered
+      conditions={[]}
+      problem={null}
+      isWholeTopic
+      onRemove={ignore}
+      onRetry={ignore}
+      onProduce={ignore}
+    />,
+  )
+  await expect.element(screen.getByText('1 match found, not listed yet')).toBeVisible()
+})
