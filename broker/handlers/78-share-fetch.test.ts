@@ -1,6 +1,12 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'
-import { ACK, initializeState, loadShared, ShareMember, storedState } from '../testing/share-fixture.ts'
+import {
+  ACK,
+  initializeState,
+  loadSharePartition,
+  ShareMember,
+  storedState,
+} from '../testing/share-fixture.ts'
 import { errorCode } from '../wire/kafka-error.ts'
 
 let cluster: ClusterFixture
@@ -21,7 +27,7 @@ async function createGroup(records: readonly number[] = [10]) {
   const topicId = await cluster.topic(name)
   for (const size of records) await produce(name, size)
   await initializeState(cluster, { groupId, topicId })
-  await loadShared(cluster, { groupId, topicId })
+  await loadSharePartition(cluster, { groupId, topicId })
   const join = (memberId: string) => ShareMember.join(cluster, { groupId, memberId, topicId })
   return { name, groupId, topicId, join }
 }
@@ -108,7 +114,7 @@ describe('ShareFetch', () => {
     const [first, second] = [await join('a'), await join('b')]
     expect(await first.acquire()).toEqual([[0, 1, 1]])
     const waiting = second.acquire({ maxWaitMs: 4_000 })
-    first.leave()
+    first.disconnect()
     expect(await waiting).toEqual([[0, 1, 2]])
   })
 

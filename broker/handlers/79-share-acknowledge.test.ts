@@ -1,6 +1,12 @@
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import { ClusterFixture } from '../testing/cluster-fixture.ts'
-import { ACK, initializeState, loadShared, ShareMember, storedState } from '../testing/share-fixture.ts'
+import {
+  ACK,
+  initializeState,
+  loadSharePartition,
+  ShareMember,
+  storedState,
+} from '../testing/share-fixture.ts'
 import { errorCode } from '../wire/kafka-error.ts'
 
 let cluster: ClusterFixture
@@ -22,7 +28,7 @@ beforeEach(async () => {
   const record = { timestampMs: Date.now(), key: null, value: Buffer.from('value') }
   await cluster.produce(`acknowledged-${count}`, { records: Array.from({ length: 10 }, () => record) })
   await initializeState(cluster, key)
-  await loadShared(cluster, key)
+  await loadSharePartition(cluster, key)
   member = await ShareMember.join(cluster, { ...key, memberId: 'a' })
   other = await ShareMember.join(cluster, { ...key, memberId: 'b' })
   expect(await member.acquire()).toEqual([[0, 9, 1]])

@@ -66,8 +66,10 @@ it('reads a large response that ends with the connection', async () => {
 })
 
 it('rejects an incomplete response, a closed port and a cancelled request', async () => {
-  const cut = await serve(({ socket }) => socket.end('HTTP/1.1 200 OK\r\ncontent-length: 9\r\n\r\nx'))
-  await expect(clientOf(cut).send(GET)).rejects.toThrow('aborted')
+  const truncatingUrl = await serve(({ socket }) =>
+    socket.end('HTTP/1.1 200 OK\r\ncontent-length: 9\r\n\r\nx'),
+  )
+  await expect(clientOf(truncatingUrl).send(GET)).rejects.toThrow('aborted')
   await expect(clientOf('http://127.0.0.1:1').send(GET)).rejects.toThrow('refused the connection')
   const cancel = new AbortController()
   const silent = clientOf(await serve(() => cancel.abort()))

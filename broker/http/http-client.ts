@@ -120,7 +120,9 @@ export class HttpClient {
   }
 }
 
-/** Another server receives neither the header `Authorization` nor the client certificate. */
+/**
+ * Returns the endpoint for a redirect to another origin, without the `Authorization` header and the client certificate.
+ */
 function withoutCredentials({ proxy, tls: { trusted } = {} }: HttpEndpoint, url: URL): HttpEndpoint {
   return { url: url.href, authorization: null, proxy, tls: trusted === undefined ? {} : { trusted } }
 }
@@ -223,7 +225,7 @@ class ConnectionStream extends Duplex {
   }
 
   #fail(error: Error): null {
-    // The advice in a TLS error is about brokers, so the original error is more useful.
+    // The message of a TLS NetworkError gives advice about broker settings, so report its cause instead.
     const isTls = error instanceof NetworkError && error.code === 'TLS'
     this.destroy(isTls && error.cause instanceof Error ? error.cause : error)
     return null

@@ -34,8 +34,8 @@ export interface HttpServerOptions {
   /** The token that clients send as `Authorization: Bearer …`. If undefined, no token is required. */
   readonly token?: string
   /**
-   * Serves HTTPS, and asks clients for an optional certificate. Called for each connection; it returns the same object until the
-   * certificates change.
+   * Serves HTTPS, and asks clients for an optional certificate. The function is called for each connection, and must
+   * return the same object until the certificates change.
    */
   readonly certificates?: (() => SecureContextOptions) | undefined
   /** Headers added to every response. */

@@ -43,8 +43,7 @@ export class BrokerChannels {
         timeoutMs: request.timeoutMs,
       })
     } catch (error) {
-      // After a timeout, the connection may be broken without an error. The next request opens a new
-      // connection.
+      // A timeout can mean that the connection is dead. Close it, so that the next request reconnects.
       if (error instanceof KafkaError && error.errorName === 'REQUEST_TIMED_OUT') connection.close()
       throw error
     }

@@ -56,8 +56,8 @@ async function open(sizes: readonly number[], buffers?: BufferPool) {
   return { connection, sendRequest }
 }
 
-/** Sends a request and returns its outcome, and a function that sends the next bytes of the response. */
-async function openSlow() {
+/** Sends a request. Returns a promise of its outcome, and a function that delivers a byte range of the response. */
+async function sendToSlowServer() {
   const network = new MemoryNetwork()
   const clock = new ManualClock()
   let send = (_from: number, _to: number) => {}
@@ -90,8 +90,8 @@ async function openSlow() {
 }
 
 describe('ClientConnection', () => {
-  it('waits longer than the time limit while a response arrives', async () => {
-    const { clock, outcome, send } = await openSlow()
+  it('extends the timeout while the response is still arriving', async () => {
+    const { clock, outcome, send } = await sendToSlowServer()
     for (let from = 0; from < 1_100; from += 100) {
       send(from, from + 100)
       await nextTurn()
@@ -101,7 +101,7 @@ describe('ClientConnection', () => {
   })
 
   it('fails if the rest of a response does not arrive', async () => {
-    const { clock, outcome, send } = await openSlow()
+    const { clock, outcome, send } = await sendToSlowServer()
     send(0, 500)
     await nextTurn()
     clock.advance(1_000)
@@ -109,7 +109,7 @@ describe('ClientConnection', () => {
     expect(await outcome).toBe('REQUEST_TIMED_OUT')
   })
 
-  it('returns responses whose bytes stay valid without reusable memory', async () => {
+  it('does not overwrite earlier responses if there is no buffer pool', async () => {
     const { sendRequest } = await open([100, 100_000, 100])
     const responses = [await sendRequest(), await sendRequest(), await sendRequest()]
     expect(
@@ -121,7 +121,7 @@ describe('ClientConnection', () => {
     ])
   })
 
-  it('keeps the bytes of a response in reusable memory until the next request, and then releases the memory', async () => {
+  it('returns the buffer of a response to the pool when the next request is sent', async () => {
     const buffers = new BufferPool()
     const { connection, sendRequest } = await open([100, 100_000, 100_000, 100], buffers)
     for (const [index, size] of [100, 100_000, 100_000, 100].entries()) {

@@ -26,7 +26,7 @@ export const MAX_RESPONSE_BYTES = 128 * MIB
  * A response up to this size is read directly into a buffer of its final size. Growing the buffer would allocate twice
  * as much memory, and collecting this garbage is the main cost of a large fetch.
  */
-const FIRST_RESPONSE_BYTES = 32 * MIB
+const MAX_PREALLOCATED_BYTES = 32 * MIB
 
 /** Maximum number of pending requests on one connection. */
 export const MAX_PENDING_REQUESTS = 256
@@ -64,12 +64,12 @@ export class ClientConnection {
   readonly #clientId: string
   readonly #pending = new Map<number, PendingRequest>()
   readonly #assembler: FrameAssembler
-  /** Functions that release the memory of the received responses. The next request calls them. */
+  /** Callbacks that return the buffers of received responses to the pool. They run when the next request is sent. */
   #releases: (() => void)[] = []
   readonly #closeListeners: (() => void)[] = []
   #nextCorrelationId = 1
   #closeReason: KafkaError | null = null
-  /** Null if the credentials do not expire. */
+  /** The time at which the connection should be replaced. Null if the credentials do not expire. */
   readonly #outdatedAtMs: number | null
   #closesWhenIdle = false
 
@@ -82,7 +82,7 @@ export class ClientConnection {
       readonly clientId: string
       readonly connectTimeoutMs: number
       readonly signal?: AbortSignal
-      /** Reusable memory for large responses. The file header explains how long the memory is valid. */
+      /** A buffer pool for large responses. Their byte fields are then valid only until the next request. */
       readonly buffers?: BufferPool
     },
   ): Promise<ClientConnection> {
@@ -111,7 +111,7 @@ export class ClientConnection {
     this.#assembler = new FrameAssembler({
       maxFrameBytes: MAX_RESPONSE_BYTES,
       pool: buffers,
-      firstBodyBytes: FIRST_RESPONSE_BYTES,
+      firstBodyBytes: MAX_PREALLOCATED_BYTES,
       copiesFrames: buffers === undefined,
     })
     connection.handle({

@@ -20,7 +20,7 @@ interface KerberosPackage {
   }>
 }
 
-/** Kerberos needs two steps. */
+/** Safety limit for the GSSAPI exchange, which normally takes two steps. */
 const MAX_STEPS = 5
 
 /** The last message selects no security layer, because Kafka encrypts only with TLS. */

@@ -18,7 +18,7 @@ import { MIB, SECOND_MS } from '../base/units.ts'
 import { Meter } from '../metrics/meter.ts'
 import { type ConnectionCounters, type FrameProcessor, ServerConnection } from './server-connection.ts'
 
-/** Maximum numbers of connections of a listener. */
+/** The connection limits of a listener. */
 export interface ConnectionLimits {
   /** max.connections */
   readonly maxConnections: number
@@ -35,7 +35,7 @@ export interface ListenerOptions {
   readonly port: number
   /** socket.request.max.bytes */
   readonly maxRequestBytes: number
-  /** Maximum size of requests before the authentication. Default: `maxRequestBytes`. sasl.server.max.receive.size */
+  /** Maximum request size before authentication (sasl.server.max.receive.size). Default: `maxRequestBytes`. */
   readonly maxBytesBeforeAuthentication?: number | undefined
   /** connections.max.idle.ms */
   readonly maxIdleMs: number
@@ -43,9 +43,9 @@ export interface ListenerOptions {
   readonly limits: () => ConnectionLimits
   /** Connections of other listeners that count towards max.connections. Default: none. */
   readonly otherConnectionCount?: () => number
-  /** Counts a new connection. Returns false if the address has too many new connections. Default: no limit. */
+  /** Records a new connection. Returns false if the address exceeds its connection creation rate. Default: no limit. */
   readonly mayConnect?: (address: string) => boolean
-  /** Counts a new connection. Returns the time that its first request must wait. Default: 0. */
+  /** Records a new connection. Returns the throttle time before its first request is read. Default: 0. */
   readonly connectionDelayMs?: () => number
   readonly processor: FrameProcessor
   /** Null without TLS. */
@@ -58,7 +58,7 @@ const IDLE_CHECK_INTERVAL_MS = 10 * SECOND_MS
 /** Minimum interval between two log lines with the same message. */
 const REPEATED_LOG_INTERVAL_MS = 10 * SECOND_MS
 
-/** Reusable memory for large requests, shared by all connections. */
+/** Size of the buffer pool for large requests, which all connections share. */
 const REQUEST_POOL_BYTES = 16 * MIB
 
 /** The listening socket of a node. */
@@ -133,9 +133,9 @@ export class Listener {
 
   #accept(connection: NetworkConnection): void {
     const address = toPlainIpv4(connection.remoteHost)
-    const limitName = this.#exceededLimit(address)
-    if (limitName !== null) {
-      this.#logger.warn('connection rejected: limit reached', limitName)
+    const exceededLimit = this.#exceededLimit(address)
+    if (exceededLimit !== null) {
+      this.#logger.warn('connection rejected: limit reached', exceededLimit)
       connection.handle({ onData: () => {}, onDrain: () => {}, onClose: () => {} })
       connection.destroy()
       return
@@ -165,7 +165,7 @@ export class Listener {
     if (delayMs > 0) serverConnection.mute(delayMs)
   }
 
-  /** Returns the name of the limit that another connection from `address` would exceed, or null. */
+  /** Returns the limit that another connection from `address` would exceed, or null. */
   #exceededLimit(address: string): { readonly limit: number | string; readonly address?: string } | null {
     const { maxConnections, maxConnectionsPerIp, maxConnectionsPerIpOverrides } = this.#options.limits()
     const { otherConnectionCount, mayConnect } = this.#options

@@ -12,7 +12,7 @@ const REQUEST_TIMEOUT_MS = 10 * SECOND_MS
 /** A token is used for this fraction of its lifetime. */
 const REFRESH_LIFETIME_FRACTION = 0.8
 
-/** Statuses from this value up are server errors, which are retriable. */
+/** HTTP 5xx responses are retriable. */
 const FIRST_SERVER_ERROR = 500
 
 /** Maximum number of cached tokens. The oldest token is removed first. */
@@ -39,8 +39,8 @@ interface CachedToken {
   readonly renewAtMs: number
 }
 
-/** All connections of a thread share the tokens, so that a new connection needs no new token. */
-const tokens = new Map<string, CachedToken>()
+/** Token cache, shared by all connections of a thread. */
+const tokenCache = new Map<string, CachedToken>()
 
 /**
  * Returns a valid token. @throws KafkaError SASL_AUTHENTICATION_FAILED if the server rejects the client, and NetworkError
@@ -51,13 +51,13 @@ export async function requestOauthToken(
   { nowMs, route }: { readonly nowMs: number; readonly route: TokenRoute },
 ): Promise<string> {
   const key = JSON.stringify([client, route.proxy])
-  const cached = tokens.get(key)
+  const cached = tokenCache.get(key)
   if (cached !== undefined && nowMs < cached.renewAtMs) return cached.token
   const { token, lifetimeSeconds } = await request(client, route)
-  tokens.delete(key)
-  tokens.set(key, { token, renewAtMs: nowMs + lifetimeSeconds * SECOND_MS * REFRESH_LIFETIME_FRACTION })
-  const [oldest] = tokens.keys()
-  if (tokens.size > MAX_TOKENS && oldest !== undefined) tokens.delete(oldest)
+  tokenCache.delete(key)
+  tokenCache.set(key, { token, renewAtMs: nowMs + lifetimeSeconds * SECOND_MS * REFRESH_LIFETIME_FRACTION })
+  const [oldest] = tokenCache.keys()
+  if (tokenCache.size > MAX_TOKENS && oldest !== undefined) tokenCache.delete(oldest)
   return token
 }
 

@@ -50,10 +50,10 @@ describe('SCRAM', () => {
   it('rejects a broker that does not know the password', async () => {
     const forge = (reply: Buffer) =>
       reply.toString().startsWith('v=') ? Buffer.from(`v=${Buffer.alloc(32).toString('base64')}`) : reply
-    await expect(run('SCRAM-SHA-256', credentials, forge)).rejects.toThrow(/another server/)
+    await expect(run('SCRAM-SHA-256', credentials, forge)).rejects.toThrow(/SCRAM signature/)
   })
 
-  it('rejects a number of iterations that would block the client', async () => {
+  it('rejects an excessive iteration count', async () => {
     const slow = (reply: Buffer) => Buffer.from(reply.toString().replace(/i=\d+/, 'i=99999999'))
     await expect(run('SCRAM-SHA-256', credentials, slow)).rejects.toThrow(/invalid SCRAM message/)
   })

@@ -47,7 +47,7 @@ export function mechanismName({ mechanism }: SaslLogin): string {
   return mechanism === 'AWS_MSK_IAM' ? 'OAUTHBEARER' : mechanism
 }
 
-/** Starts an authentication. It throws KafkaError SASL_AUTHENTICATION_FAILED. */
+/** Starts a SASL exchange. The generator throws KafkaError SASL_AUTHENTICATION_FAILED. */
 export function startExchange(
   login: SaslLogin,
   context: { readonly nowMs: number; readonly host: string; readonly route: TokenRoute },
@@ -116,7 +116,7 @@ async function* scram(login: Extract<SaslLogin, { readonly username: string }>):
   const expected = hmac(hash, hmac(hash, saltedPassword, 'Server Key'), authMessage)
   const received = Buffer.from(/^v=([^,]+)/.exec(serverFinal.toString('utf8'))?.[1] ?? '', 'base64')
   if (received.length !== expected.length || !timingSafeEqual(received, expected)) {
-    throw failed('The broker does not know the password, so it may be another server')
+    throw failed('The SCRAM signature of the broker is invalid, so another server might be impersonating it')
   }
 }
 

@@ -28,7 +28,7 @@ export interface ClientAccess {
   readonly tls: TlsClientOptions | null
   /** Default: no proxy. */
   readonly proxy?: ProxyServer | null
-  /** The address to use instead of an advertised address. Both have the format `host:port`. */
+  /** Maps an advertised `host:port` to the `host:port` to connect to instead. */
   readonly addresses?: Readonly<Record<string, string>>
 }
 
@@ -62,15 +62,17 @@ export function securedNetwork(
       } catch (error) {
         authenticated.destroy()
         if (!(error instanceof KafkaError)) throw error
-        throw new NetworkError('SASL', `${advertised} ${rejection(error, sasl)}`, { cause: error })
+        throw new NetworkError('SASL', `${advertised} ${describeAuthenticationFailure(error, sasl)}`, {
+          cause: error,
+        })
       }
       return authenticated
     },
   }
 }
 
-/** Completes a sentence that starts with the address of the broker. */
-function rejection({ errorName, message }: KafkaError, sasl: SaslLogin): string {
+/** Describes a failed authentication. The caller puts the broker's address in front of the text. */
+function describeAuthenticationFailure({ errorName, message }: KafkaError, sasl: SaslLogin): string {
   switch (errorName) {
     case 'SASL_AUTHENTICATION_FAILED':
       return `did not accept the credentials: ${message}`
@@ -78,7 +80,7 @@ function rejection({ errorName, message }: KafkaError, sasl: SaslLogin): string 
       return `does not support the SASL mechanism ${mechanismName(sasl)}. ${message}`
     case 'NETWORK_EXCEPTION':
     case 'REQUEST_TIMED_OUT':
-      return `ended the authentication: it may not use SASL, or require TLS. ${message}`
+      return `ended the authentication: the listener might not use SASL, or might require TLS. ${message}`
     default:
       return `failed to authenticate the client: ${message}`
   }

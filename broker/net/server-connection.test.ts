@@ -30,7 +30,7 @@ class ManualConnection implements NetworkConnection {
     return true
   }
 
-  /** Simulates that the operating system accepts all written bytes. */
+  /** Simulates the operating system accepting all written bytes. */
   flush(): void {
     const flushes = this.#flushes
     this.#flushes = []

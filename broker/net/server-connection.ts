@@ -31,7 +31,7 @@ export interface Response {
   readonly chunks: readonly Uint8Array[] | null
   /** Called exactly once, when the chunks were sent or dropped. Their memory can then be reused. */
   readonly onSent: (() => void) | null
-  /** Called with the monotonic time before the response is written. */
+  /** Called just before the response is written. `nowMs` is the monotonic time. */
   readonly onSending?: (nowMs: number) => void
 }
 
@@ -49,7 +49,7 @@ export interface FrameProcessor {
 interface Frame {
   readonly receivedMs: number
   readonly bytes: Buffer
-  /** Releases the memory of the frame. Null if the memory is not reusable. */
+  /** Returns the frame's buffer to the pool. Null if the buffer is not pooled. */
   readonly release: (() => void) | null
 }
 
@@ -98,7 +98,10 @@ export class ServerConnection {
   #isClosed = false
   /** True when the connection is closing: it starts no further requests. */
   #isEnding = false
-  /** Set while the client is throttled. A timer can fire early, so this state does not depend on the clock. */
+  /**
+   * Set while the client is throttled. Only the timer clears it: timers can fire early, so comparing times could leave
+   * the connection muted.
+   */
   #cancelMute: (() => void) | null = null
   readonly #overflow: Frame[] = []
 
@@ -111,7 +114,7 @@ export class ServerConnection {
     readonly maxRequestBytes: number
     /** The limit until `allowLargeRequests` is called. Default: `maxRequestBytes`. */
     readonly initialMaxRequestBytes?: number | undefined
-    /** Reusable memory for large requests. */
+    /** The buffer pool for large requests. */
     readonly buffers: BufferPool
     readonly counters: ConnectionCounters
     readonly onClose: (connection: ServerConnection) => void
@@ -135,7 +138,7 @@ export class ServerConnection {
     options.connection.handle({
       onData: (chunk) => this.#receive(chunk),
       onSpace: () => this.#assembler.space,
-      onDrain: () => this.#advance(),
+      onDrain: () => this.#startWaitingRequests(),
       onClose: () => {
         this.#isClosed = true
         this.#cancelMute?.()
@@ -173,11 +176,11 @@ export class ServerConnection {
     this.#cancelMute?.()
     this.#cancelMute = this.#clock.after(durationMs, () => {
       this.#cancelMute = null
-      this.#advance()
+      this.#startWaitingRequests()
     })
   }
 
-  /** Accepts requests up to the maximum size. Call this when the client is authenticated. */
+  /** Raises the request size limit to `maxRequestBytes`. Call this when the client is authenticated. */
   allowLargeRequests(): void {
     this.#assembler.maxFrameBytes = this.#maxRequestBytes
   }
@@ -209,11 +212,11 @@ export class ServerConnection {
       return
     }
     this.#connection.cork()
-    this.#advance()
+    this.#startWaitingRequests()
     this.#connection.uncork()
   }
 
-  /** Copies a frame out of the reused memory of a chunk. */
+  /** Copies a frame, because the next socket read overwrites the chunk that contains it. */
   #copy(bytes: Buffer): Frame {
     const receivedMs = this.lastActiveMs
     if (bytes.length < MIN_POOLED_BYTES) return { bytes: Buffer.from(bytes), release: null, receivedMs }
@@ -231,7 +234,7 @@ export class ServerConnection {
     if (this.#overflow.length > 0 || !this.#waiting.push(frame)) this.#overflow.push(frame)
   }
 
-  #advance(): void {
+  #startWaitingRequests(): void {
     while (!this.#isEnding && !this.#isClosed && this.#canStartNext()) {
       const frame = this.#waiting.shift()
       if (frame === undefined) break
@@ -259,8 +262,8 @@ export class ServerConnection {
   }
 
   /**
-   * The memory of a pipelined request can be reused after its response. The handlers of all other requests
-   * may keep parts of a request for a longer time, so these requests are copied.
+   * Starts a request. A pipelined request keeps its pooled buffer until its response is ready. Other requests are
+   * copied out of the pool, because their handlers might keep references to the bytes.
    */
   #start({ bytes, release, receivedMs }: Frame): void {
     this.#counters.requests += 1
@@ -272,7 +275,7 @@ export class ServerConnection {
     this.#inFlight.push(request)
     try {
       const result = this.#processor.process(frame, this, receivedMs)
-      if (result instanceof Promise) this.#await(request, result)
+      if (result instanceof Promise) this.#finishWhenSettled(request, result)
       else this.#finish(request, result)
     } catch (error) {
       this.#failRequest(request, error)
@@ -285,11 +288,11 @@ export class ServerConnection {
     this.#closeWithError('request rejected', error)
   }
 
-  #await(request: RequestInFlight, result: Promise<Response>): void {
+  #finishWhenSettled(request: RequestInFlight, result: Promise<Response>): void {
     result.then(
       (response) => {
         this.#finish(request, response)
-        this.#advance()
+        this.#startWaitingRequests()
       },
       (error: unknown) => this.#failRequest(request, error),
     )

@@ -27,7 +27,7 @@ export interface QuotaClient {
   readonly clientId: string
 }
 
-/** A rate that is measured for one client or for a group of clients. */
+/** The measured rate of the clients that share a quota. */
 interface Meter {
   readonly window: RateWindow
   lastUsedMs: number
@@ -75,7 +75,7 @@ export class ClientQuotas {
     for (const { entity, values } of entries) {
       const nameOf = (type: string) => {
         const part = entity.find(({ entityType }) => entityType === type)
-        return part === undefined ? null : (part.entityName ?? DEFAULT)
+        return part === undefined ? null : (part.entityName ?? DEFAULT_ENTITY)
       }
       const ip = nameOf('ip')
       this.#limits.set(ip === null ? limitKey(nameOf('user'), nameOf('client-id')) : ipKey(ip), values)
@@ -85,7 +85,7 @@ export class ClientQuotas {
   /** Adds a value to the rate of the client. Returns the milliseconds for which the client must be throttled, or 0. */
   record(name: ClientQuotaName, client: QuotaClient, value: number): number {
     const limit = this.#limitOf(name, client)
-    return limit === null ? 0 : this.#measure(`${name} ${limit.key}`, limit.perSecond, value)
+    return limit === null ? 0 : this.#recordAndGetThrottleMs(`${name} ${limit.key}`, limit.perSecond, value)
   }
 
   /** Returns the maximum number of bytes that the client can fetch without being throttled. */
@@ -100,23 +100,24 @@ export class ClientQuotas {
   mayConnect(address: string): boolean {
     const perSecond =
       this.#limits.get(ipKey(address))?.get('connection_creation_rate') ??
-      this.#limits.get(ipKey(DEFAULT))?.get('connection_creation_rate')
-    if (perSecond === undefined || this.#measure(`connection ${address}`, perSecond, 1) === 0) return true
+      this.#limits.get(ipKey(DEFAULT_ENTITY))?.get('connection_creation_rate')
+    if (perSecond === undefined || this.#recordAndGetThrottleMs(`connection ${address}`, perSecond, 1) === 0)
+      return true
     // A rejected connection does not count. Otherwise, a client that retries would never connect again.
-    this.#measure(`connection ${address}`, perSecond, -1)
+    this.#recordAndGetThrottleMs(`connection ${address}`, perSecond, -1)
     return false
   }
 
   /**
-   * Counts a new connection for max.connection.creation.rate (KIP-612). Returns the milliseconds that it must wait, or 0.
+   * Records a new connection for max.connection.creation.rate (KIP-612). Returns its throttle time in ms, or 0.
    * Kafka delays accepting the connection. Loupe delays its first request, because Node accepts connections itself.
    */
   connectionDelayMs(perSecond: number): number {
     const { sampleCount, sampleMs } = this.#windowSize()
-    return Math.min(sampleCount * sampleMs, this.#measure('connections', perSecond, 1))
+    return Math.min(sampleCount * sampleMs, this.#recordAndGetThrottleMs('connections', perSecond, 1))
   }
 
-  #measure(key: string, perSecond: number, value: number): number {
+  #recordAndGetThrottleMs(key: string, perSecond: number, value: number): number {
     const windowSize = this.#windowSize()
     const meter = this.#meterOf(key)
     meter.window.record(value, windowSize)
@@ -152,7 +153,7 @@ export class ClientQuotas {
     const meter = existingMeter ?? { window: new RateWindow(this.#clock), lastUsedMs: nowMs, throttleMs: 0 }
     meter.lastUsedMs = nowMs
     this.#meters.delete(key)
-    this.#meters.set(key, meter) // the map is sorted by last use
+    this.#meters.set(key, meter) // re-inserting marks the meter as most recently used
     const [oldest] = this.#meters
     if (
       oldest !== undefined &&
@@ -168,13 +169,13 @@ export class ClientQuotas {
     const userAndClientKey = `${user}\0${clientId}`
     const candidates = [
       [user, clientId, userAndClientKey],
-      [user, DEFAULT, userAndClientKey],
+      [user, DEFAULT_ENTITY, userAndClientKey],
       [user, null, user],
-      [DEFAULT, clientId, userAndClientKey],
-      [DEFAULT, DEFAULT, userAndClientKey],
-      [DEFAULT, null, user],
+      [DEFAULT_ENTITY, clientId, userAndClientKey],
+      [DEFAULT_ENTITY, DEFAULT_ENTITY, userAndClientKey],
+      [DEFAULT_ENTITY, null, user],
       [null, clientId, `\0${clientId}`],
-      [null, DEFAULT, `\0${clientId}`],
+      [null, DEFAULT_ENTITY, `\0${clientId}`],
     ] as const
     for (const [userName, clientName, key] of candidates) {
       const perSecond = this.#limits.get(limitKey(userName, clientName))?.get(name)
@@ -185,7 +186,7 @@ export class ClientQuotas {
 }
 
 /** Represents the default entity. No user or client id can contain this character. */
-const DEFAULT = '\0'
+const DEFAULT_ENTITY = '\0'
 
 function limitKey(user: string | null, clientId: string | null): string {
   return JSON.stringify([user, clientId])

@@ -6,7 +6,8 @@ import { reply } from './registry-reply.ts'
 import { DEFAULT_CONTEXT, qualifySubject } from './subject-name.ts'
 
 /**
- * Also serves `routes` under `/contexts/NAME`. Serializers select a context with this path in `schema.registry.url`.
+ * Returns the routes that manage contexts, and a copy of each of `routes` under `/contexts/NAME`. A serializer selects
+ * a context by adding this path to `schema.registry.url`.
  */
 export function contextRoutes(registry: Registry, routes: readonly HttpRoute[]): readonly HttpRoute[] {
   return [

@@ -32,7 +32,7 @@ export interface RegistryOptions {
   readonly security?: RegistrySecurity | undefined
 }
 
-export interface OpenRegistry {
+export interface RunningRegistry {
   readonly port: number
   stop(): Promise<void>
 }
@@ -46,7 +46,7 @@ export async function openRegistry({
   logger,
   security,
   ...options
-}: RegistryOptions): Promise<OpenRegistry> {
+}: RegistryOptions): Promise<RunningRegistry> {
   const log = new SchemaLog({ ...options, logger })
   const guard = security && new RegistryGuard(security, () => log.acls(), options.runtime.clock)
   const routes = registryRoutes(new Registry(log)).map(

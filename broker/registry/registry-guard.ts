@@ -13,7 +13,7 @@ import { Authorizer, type AuthorizerSettings } from '../security/authorizer.ts'
 import { RegistryError } from './registry-error.ts'
 import { SCHEMAS_TOPIC } from './schema-log.ts'
 
-/** Changed passwords and ACLs apply after this time. */
+/** Logins and ACLs are cached for this time. */
 const CACHE_MS = SECOND_MS
 const MAX_CACHED_LOGINS = 1_000
 

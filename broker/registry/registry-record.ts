@@ -41,8 +41,8 @@ const DEFAULT_TENANT = 'default'
 /** The order of the properties in the keys matters: compaction compares bytes. */
 export function encodeChange(change: RegistryChange): EncodedRecord {
   if (change.type === 'context') {
-    const place = { tenant: DEFAULT_TENANT, context: change.context }
-    return encode({ keytype: 'CONTEXT', ...place, magic: 0 }, change.exists ? place : null)
+    const contextFields = { tenant: DEFAULT_TENANT, context: change.context }
+    return encode({ keytype: 'CONTEXT', ...contextFields, magic: 0 }, change.exists ? contextFields : null)
   }
   const { subject } = change
   switch (change.type) {

@@ -21,7 +21,7 @@ export function isSet({ query }: HttpRequest, name: string): boolean {
   return query.get(name)?.toLowerCase() === 'true'
 }
 
-/** The part of a list that the parameters `offset` and `limit` select. */
+/** Paginates a list with the query parameters `offset` and `limit`. */
 export function page<Item>(items: readonly Item[], { query }: HttpRequest): readonly Item[] {
   const offset = Math.max(0, Number(query.get('offset') ?? 0) || 0)
   const limit = Number(query.get('limit') ?? -1)

@@ -195,12 +195,12 @@ function tagRoute(registry: Registry): HttpRoute {
 }
 
 function schemaRoutes(registry: Registry): readonly HttpRoute[] {
-  const find = (request: HttpRequest) => {
+  const versionsWithId = (request: HttpRequest) => {
     const id = Number(request.param('id'))
     if (!Number.isInteger(id)) throw new RegistryError(40403, `Schema ${request.param('id')} not found`)
     return registry.byId(id, request.query.get('subject'))
   }
-  const first = (request: HttpRequest) => find(request)[0] as StoredSchema // `byId` returns at least one version
+  const firstVersionWithId = (request: HttpRequest) => versionsWithId(request)[0] as StoredSchema // `byId` returns at least one version
   return [
     { method: 'GET', path: '/schemas/types', handle: () => reply(SCHEMA_TYPES.toReversed()) },
     {
@@ -227,7 +227,7 @@ function schemaRoutes(registry: Registry): readonly HttpRoute[] {
           version: _version,
           id: _id,
           ...schema
-        } = toSchemaResponse(registry, request, first(request))
+        } = toSchemaResponse(registry, request, firstVersionWithId(request))
         const maxId = registry.state.nextId(DEFAULT_CONTEXT) - 1
         return reply({ ...schema, ...(isSet(request, 'fetchMaxId') ? { maxId } : {}) })
       },
@@ -261,13 +261,14 @@ function schemaRoutes(registry: Registry): readonly HttpRoute[] {
     {
       method: 'GET',
       path: '/schemas/ids/{id}/schema',
-      handle: (request) => textReply(registry.textOf(first(request), request.query.get('format'))),
+      handle: (request) =>
+        textReply(registry.textOf(firstVersionWithId(request), request.query.get('format'))),
     },
     {
       method: 'GET',
       path: '/schemas/ids/{id}/subjects',
       handle: (request) => {
-        const found = find(request).filter(({ deleted }) => !deleted || isSet(request, 'deleted'))
+        const found = versionsWithId(request).filter(({ deleted }) => !deleted || isSet(request, 'deleted'))
         return reply([...new Set(found.map(({ subject }) => subject))].sort())
       },
     },
@@ -275,7 +276,7 @@ function schemaRoutes(registry: Registry): readonly HttpRoute[] {
       method: 'GET',
       path: '/schemas/ids/{id}/versions',
       handle: (request) => {
-        const found = find(request).filter(({ deleted }) => !deleted || isSet(request, 'deleted'))
+        const found = versionsWithId(request).filter(({ deleted }) => !deleted || isSet(request, 'deleted'))
         return reply(found.map(({ subject, version }) => ({ subject, version })))
       },
     },

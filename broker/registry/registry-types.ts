@@ -33,7 +33,7 @@ const References = z
   .transform((references) => references ?? [])
 
 /** Metadata and rules are stored and returned; rules are not executed by the registry. */
-const Extras = {
+const MetadataAndRules = {
   metadata: z.record(z.string(), z.unknown()).nullable().default(null),
   ruleSet: z.record(z.string(), z.unknown()).nullable().default(null),
 }
@@ -43,7 +43,7 @@ export const SchemaInput = z.object({
   schema: z.string(),
   schemaType: z.string().default('AVRO'),
   references: References,
-  ...Extras,
+  ...MetadataAndRules,
   /** Only in mode IMPORT. */
   id: z.number().int().positive().nullable().default(null),
   version: z.number().int().nullable().default(null),
@@ -57,14 +57,14 @@ export const StoredSchema = z.object({
   id: z.number().int(),
   schemaType: z.enum(SCHEMA_TYPES).default('AVRO'),
   references: References,
-  ...Extras,
+  ...MetadataAndRules,
   schema: z.string(),
   /** True after a soft delete. */
   deleted: z.boolean().default(false),
 })
 export type StoredSchema = z.infer<typeof StoredSchema>
 
-const Section = z.record(z.string(), z.unknown()).nullish()
+const OptionalObject = z.record(z.string(), z.unknown()).nullish()
 
 /** Settings of a subject, of a context, or of the whole registry. */
 export const RegistryConfig = z.looseObject({
@@ -72,13 +72,13 @@ export const RegistryConfig = z.looseObject({
   compatibilityPolicy: z.enum(['STRICT', 'LENIENT']).nullish(),
   compatibilityLevel: z.enum(LEVELS).nullish(),
   normalize: z.boolean().nullish(),
-  /** Requests for the versions of this subject use the subject with this name instead. */
+  /** Makes this subject an alias: requests for its versions go to the named subject. */
   alias: z.string().nullish(),
   /** Name of a metadata property. Only versions with the same value of this property are compared. */
   compatibilityGroup: z.string().nullish(),
-  defaultMetadata: Section,
-  overrideMetadata: Section,
-  defaultRuleSet: Section,
-  overrideRuleSet: Section,
+  defaultMetadata: OptionalObject,
+  overrideMetadata: OptionalObject,
+  defaultRuleSet: OptionalObject,
+  overrideRuleSet: OptionalObject,
 })
 export type RegistryConfig = z.infer<typeof RegistryConfig>

@@ -2,10 +2,10 @@
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { silentLogger } from '../base/logger.ts'
 import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '../index.ts'
-import { type OpenRegistry, openRegistry } from './open-registry.ts'
+import { openRegistry, type RunningRegistry } from './open-registry.ts'
 
 let cluster: RunningCluster
-let registry: OpenRegistry
+let registry: RunningRegistry
 
 const open = () =>
   openRegistry({
@@ -42,7 +42,7 @@ const note = { name: 'note', type: 'string' }
 const optionalNote = { ...note, default: '' }
 
 describe('subjects', () => {
-  it('get versions, and the same schema has the same id', async () => {
+  it('store a new version for each new schema, and reuse the id of an identical schema', async () => {
     expect(await call('POST', '/subjects/orders-value/versions', record([id]))).toMatchObject({
       id: 1,
       version: 1,
@@ -63,8 +63,8 @@ describe('subjects', () => {
 
   it('reject an incompatible schema, and report the location and the reason', async () => {
     const incompatible = record([id, note, { name: 'total', type: 'int' }])
-    const refused = await call('POST', '/subjects/orders-value/versions', incompatible)
-    expect(refused).toMatchObject({ error_code: 409, message: expect.stringContaining('/fields/2') })
+    const rejection = await call('POST', '/subjects/orders-value/versions', incompatible)
+    expect(rejection).toMatchObject({ error_code: 409, message: expect.stringContaining('/fields/2') })
     const path = '/compatibility/subjects/orders-value/versions/latest'
     expect(await call('POST', path, incompatible)).toEqual({ is_compatible: false })
     expect(await call('POST', `${path}?verbose=true`, record([id, optionalNote]))).toEqual({
@@ -80,7 +80,7 @@ describe('subjects', () => {
     })
   })
 
-  it('are soft-deleted, then permanently deleted, unless another schema refers to them', async () => {
+  it('can be soft-deleted and then permanently deleted, unless another schema refers to them', async () => {
     await call('POST', '/subjects/address/versions', {
       schema: JSON.stringify({ type: 'record', name: 'Address', fields: [] }),
     })
@@ -129,7 +129,7 @@ describe('subjects', () => {
     expect(await call('POST', path, { schemaType, schema: incompatible })).toMatchObject({ error_code: 409 })
   })
 
-  it('keep names with slashes and Unicode, and contexts with their own ids', async () => {
+  it('can have slashes and Unicode in their names, and have separate schema ids in each context', async () => {
     const path = `/subjects/${encodeURIComponent('a/b größe')}/versions`
     expect(await call('POST', path, record([id]))).toMatchObject({ subject: 'a/b größe' })
     const staging = `/subjects/${encodeURIComponent(':.staging:orders-value')}/versions`
@@ -194,7 +194,7 @@ describe('subjects', () => {
     expect(await call('GET', '/schemas?ruleType=CEL')).toMatchObject([{ subject: 'ruled' }])
   })
 
-  it('with the LENIENT policy accept new properties of open JSON Schemas', async () => {
+  it('accept new properties in open JSON Schemas if the policy is LENIENT', async () => {
     const schema = (...names: string[]) => ({
       schemaType: 'JSON',
       schema: JSON.stringify({
@@ -209,7 +209,7 @@ describe('subjects', () => {
     expect(await call('POST', path, schema('a', 'b'))).toMatchObject({ version: 2 })
   })
 
-  it('find a schema with another order of its attributes only if it is normalized', async () => {
+  it('match a schema with reordered attributes only with normalize=true', async () => {
     await call('POST', '/subjects/ordered/versions', {
       schemaType: 'JSON',
       schema: '{"type":"string","title":"a"}',
@@ -221,7 +221,7 @@ describe('subjects', () => {
     expect(await call('POST', '/subjects/ordered/versions', reordered)).toMatchObject({ version: 1 })
   })
 
-  it('name the invalid setting of a config', async () => {
+  it('reject an invalid config with a message that names the setting', async () => {
     expect(await call('PUT', '/config/ordered', { compatibilityPolicy: 'LOGICAL' })).toMatchObject({
       message: expect.stringContaining('compatibilityPolicy'),
     })
@@ -268,7 +268,7 @@ describe('bad input', () => {
     return response.json()
   }
 
-  it('has the error code of its problem', async () => {
+  it('is rejected with a specific error code', async () => {
     expect(await post('{"schema"')).toMatchObject({ error_code: 400 })
     expect(await post('{}')).toMatchObject({ error_code: 42201 })
     expect(await post('"'.padEnd(5_000_000, 'x'))).toMatchObject({ error_code: 42209 })
@@ -278,7 +278,7 @@ describe('bad input', () => {
     expect(await post(JSON.stringify(cyclic))).toMatchObject({ error_code: 42201 })
   })
 
-  it('includes references that form a cycle', async () => {
+  it('is detected if references form a cycle', async () => {
     const base = '/contexts/.cyclic'
     const file = (name: string, imported: string, version: number) => ({
       schemaType: 'PROTOBUF',
@@ -295,7 +295,7 @@ describe('bad input', () => {
     })
   })
 
-  it('does not include large and recursive schemas', async () => {
+  it('is not confused with a valid schema that is large and recursive', async () => {
     const fields = Array.from({ length: 12_000 }, (_, index) => ({
       name: `field${index}`,
       type: 'string',

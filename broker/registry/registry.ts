@@ -59,7 +59,7 @@ export class Registry {
     return this.#log.write((state) => {
       const mode = state.effectiveMode(subject)
       const config = state.effectiveConfig(subject)
-      const input = this.#complete(subject, source)
+      const input = this.#withDefaultsAndPinnedReferences(subject, source)
       const parsed = this.#parser.parse({ ...input, subject })
       const isNormalized = normalize || config.normalize === true
       const versions = state.versions(subject, { withDeleted: false })
@@ -121,7 +121,7 @@ export class Registry {
     const versions = this.state.versions(subject, { withDeleted })
     if (versions.length === 0) throw unknownSubject(subject)
     const config = this.state.effectiveConfig(subject)
-    const input = this.#complete(subject, source)
+    const input = this.#withDefaultsAndPinnedReferences(subject, source)
     const isNormalized = normalize || config.normalize === true
     const found = this.#findIdenticalSchema(versions, {
       input,
@@ -190,10 +190,10 @@ export class Registry {
   }
 
   /**
-   * Adds the configured metadata and rules, and replaces the version -1 of a reference with the latest version. A stored
-   * schema must not change when a subject that it refers to gets a version.
+   * Adds the configured metadata and rules, and replaces the version -1 of a reference with the latest version. The
+   * version is pinned, so that the stored schema does not change when the referenced subject gets a new version.
    */
-  #complete(subject: string, source: SchemaInput): SchemaInput {
+  #withDefaultsAndPinnedReferences(subject: string, source: SchemaInput): SchemaInput {
     const { context } = parseSubject(subject)
     const references = source.references.map((reference) => {
       if (reference.version !== -1) return reference
@@ -227,7 +227,7 @@ export class Registry {
     return found
   }
 
-  /** Deletes a context without subjects, with its settings. @throws RegistryError 42211. */
+  /** Deletes an empty context and its settings. @throws RegistryError 42211. */
   deleteContext(context: string): Promise<null> {
     return this.#log.write((state) => {
       const [remaining] = state.inContext(context)
@@ -271,7 +271,7 @@ export class Registry {
         throw new RegistryError(40407, problem)
       }
       checkWritable(subject, state.effectiveMode(subject))
-      this.#checkUnused(subject, [stored])
+      this.#checkUnreferenced(subject, [stored])
       const value = isPermanent ? null : { ...stored, deleted: true }
       return { result: version, changes: [{ type: 'schema', subject, version, value }] }
     })
@@ -297,7 +297,7 @@ export class Registry {
       }
       checkWritable(subject, state.effectiveMode(subject))
       const versionsToDelete = isPermanent ? all : active
-      this.#checkUnused(subject, versionsToDelete)
+      this.#checkUnreferenced(subject, versionsToDelete)
       const changes: readonly RegistryChange[] = isPermanent
         ? all.map(({ version }) => ({ type: 'schema', subject, version, value: null }))
         : [{ type: 'deleteSubject', subject, version: last.version }]
@@ -310,17 +310,17 @@ export class Registry {
     return this.#log.write(() => ({ result: null, changes }))
   }
 
-  #checkUnused(subject: string, versions: readonly StoredSchema[]): void {
+  #checkUnreferenced(subject: string, versions: readonly StoredSchema[]): void {
     for (const { version } of versions) {
-      const [user] = this.referencesTo(subject, version).filter((stored) => stored.subject !== subject)
-      if (user !== undefined) {
-        const problem = `One or more references exist to the schema {magic=1,keytype=SCHEMA,subject=${subject},version=${version}}: ${user.subject} version ${user.version}.`
+      const [referrer] = this.referencesTo(subject, version).filter((stored) => stored.subject !== subject)
+      if (referrer !== undefined) {
+        const problem = `One or more references exist to the schema {magic=1,keytype=SCHEMA,subject=${subject},version=${version}}: ${referrer.subject} version ${referrer.version}.`
         throw new RegistryError(42206, problem)
       }
     }
   }
 
-  /** The latest version with the same text and references, or null. */
+  /** Returns the latest version with the same text, references, metadata and rules, or undefined. */
   #findIdenticalSchema(
     versions: readonly StoredSchema[],
     query: { readonly input: SchemaInput; readonly parsed: ParsedSchema; readonly isNormalized: boolean },
@@ -353,7 +353,8 @@ export class Registry {
 
   /**
    * The same schema has the same id in all subjects of a context.
-   * @throws RegistryError 42205 for an imported id that another schema has. Its records would become unreadable.
+   * @throws RegistryError 42205 if an imported id belongs to another schema, because records with that id would become
+   * unreadable.
    */
   #idFor(
     subject: string,

@@ -54,14 +54,14 @@ function merge(
   return Object.fromEntries(names.map((name) => [name, mergeSections(first[name], second[name])]))
 }
 
-/** Tags and properties are objects; `sensitive` is a list. */
+/** Merges one section of the metadata: `tags` and `properties` are objects, and `sensitive` is an array. */
 function mergeValues(first: unknown, second: unknown): unknown {
   if (Array.isArray(first) && Array.isArray(second)) return [...new Set([...first, ...second])]
   if (isSection(first) && isSection(second)) return { ...first, ...second }
   return second ?? first
 }
 
-/** A rule replaces the rule with the same name. */
+/** A rule in `second` replaces the rule with the same name in `first`. */
 function mergeRules(first: unknown, second: unknown): unknown {
   if (!Array.isArray(first) || !Array.isArray(second)) return second ?? first
   const byName = new Map([...first, ...second].map((rule: unknown) => [nameOf(rule), rule]))

@@ -2,7 +2,7 @@
 import { createHash } from 'node:crypto'
 import type { StoredSchema } from './registry-types.ts'
 
-/** The GUIDs of registered schemas, so that a lookup does not compute all of them again. */
+/** Caches the GUIDs, because a lookup by GUID checks every registered schema. */
 const guids = new WeakMap<StoredSchema, string>()
 
 /** Returns the MD5 hash of the text, references, metadata and rules as a UUID, like Confluent's registry. */

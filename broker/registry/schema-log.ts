@@ -29,7 +29,7 @@ const MAX_RETRY_DELAY_MS = 1_000
 /** Maximum duration of a poll, and the pause after a failed poll. */
 const POLL_MS = 500
 
-/** Maximum time until committed records are read and applied. */
+/** Timeout for reading and applying committed records. */
 const READ_TIMEOUT_MS = 15_000
 
 export interface SchemaLogOptions {
@@ -123,10 +123,11 @@ export class SchemaLog {
         return result
       } catch (error) {
         this.#producer = null
-        await producer.close().catch(() => {}) // a fenced producer has nothing to close
+        await producer.close().catch(() => {}) // closing a fenced producer can fail
         if (!(error instanceof KafkaError) || attempt === MAX_ATTEMPTS) throw error
         if (error.errorName === 'MESSAGE_TOO_LARGE') throw error
-        // Another registry has fenced this one, or the result is unknown. The next attempt sees what was written.
+        // Another registry has fenced this producer, or the commit's outcome is unknown. The retry first reads the
+        // topic to its end.
         const { clock, random } = this.#options.runtime
         const delayMs = random.next() * Math.min(MAX_RETRY_DELAY_MS, FIRST_RETRY_DELAY_MS * 2 ** attempt)
         await new Promise<void>((resolve) => void clock.after(delayMs, resolve))
@@ -184,7 +185,7 @@ export class SchemaLog {
           const change = decodeChange(key, value)
           if (change !== null) this.state.apply(change)
         }
-        this.#advance(consumer.position(SCHEMAS_TOPIC, 0) ?? this.#position)
+        this.#updatePosition(consumer.position(SCHEMAS_TOPIC, 0) ?? this.#position)
       } catch (error) {
         if (this.#abort.signal.aborted) break
         this.#options.logger.warn('reading the schemas failed; trying again', { error: describeError(error) })
@@ -194,7 +195,7 @@ export class SchemaLog {
     await consumer.close()
   }
 
-  #advance(position: number): void {
+  #updatePosition(position: number): void {
     this.#position = position
     const readyWaiters = this.#waiting.filter(({ offset }) => offset <= position)
     this.#waiting = this.#waiting.filter(({ offset }) => offset > position)

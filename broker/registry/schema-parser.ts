@@ -13,7 +13,7 @@ import type { RegistryState } from './registry-state.ts'
 import type { Reference, SchemaInput, StoredSchema } from './registry-types.ts'
 import { qualifyReferences } from './subject-name.ts'
 
-const MAX_PARSED = 1_000
+const MAX_CACHED_SCHEMAS = 1_000
 
 /** Maximum length of a chain of references. */
 const MAX_REFERENCE_DEPTH = 50
@@ -26,7 +26,7 @@ export type SchemaSource = Pick<SchemaInput, 'schema' | 'schemaType' | 'referenc
 export class SchemaParser {
   readonly #state: RegistryState
   /** An LRU cache. The most recently used schema is last. */
-  readonly #parsed = new Map<string, ParsedSchema>()
+  readonly #cache = new Map<string, ParsedSchema>()
 
   constructor(state: RegistryState) {
     this.#state = state
@@ -37,10 +37,10 @@ export class SchemaParser {
     const format = formatOf(schemaType)
     const resolved = this.#resolve(qualifyReferences(references, subject))
     const key = JSON.stringify([schemaType, schema, resolved])
-    const cachedSchema = this.#parsed.get(key)
-    if (cachedSchema !== undefined) return this.#keep(key, cachedSchema)
+    const cachedSchema = this.#cache.get(key)
+    if (cachedSchema !== undefined) return this.#addToCache(key, cachedSchema)
     try {
-      return this.#keep(key, format.parse(schema, resolved))
+      return this.#addToCache(key, format.parse(schema, resolved))
     } catch (error) {
       if (!(error instanceof InvalidSchemaError)) throw error
       throw new RegistryError(42201, `Invalid schema: ${error.message}`)
@@ -63,11 +63,11 @@ export class SchemaParser {
     return formatOf(next.schemaType).findIncompatibilities(this.parse(previous), this.parse(next), policy)
   }
 
-  #keep(key: string, parsed: ParsedSchema): ParsedSchema {
-    this.#parsed.delete(key)
-    this.#parsed.set(key, parsed)
-    const [oldest] = this.#parsed.keys()
-    if (this.#parsed.size > MAX_PARSED && oldest !== undefined) this.#parsed.delete(oldest)
+  #addToCache(key: string, parsed: ParsedSchema): ParsedSchema {
+    this.#cache.delete(key)
+    this.#cache.set(key, parsed)
+    const [oldest] = this.#cache.keys()
+    if (this.#cache.size > MAX_CACHED_SCHEMAS && oldest !== undefined) this.#cache.delete(oldest)
     return parsed
   }
 

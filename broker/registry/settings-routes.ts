@@ -9,7 +9,7 @@ import { isSet, reply } from './registry-reply.ts'
 import { LEVELS, MODES, RegistryConfig } from './registry-types.ts'
 import { normalizeSubject, parseSubject } from './subject-name.ts'
 
-/** Settings belong to the subject itself, not to its alias. */
+/** Does not resolve aliases: the settings belong to the subject name in the URL. */
 const settingsSubject = (request: HttpRequest) => normalizeSubject(request.param('subject'))
 
 const ConfigInput = RegistryConfig.extend({ compatibility: z.string().nullish() })

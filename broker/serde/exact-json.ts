@@ -9,11 +9,11 @@ export type JsonValue =
   | readonly JsonValue[]
   | { readonly [key: string]: JsonValue }
 
-/** Strings, numbers and white space. */
+/** Matches JSON strings, numbers and white space. */
 const TOKENS = /"(?:[^"\\]|\\.)*"|-?\d+(?:\.\d+)?(?:[eE][+-]?\d+)?|\s+/g
 
 /** Marks a number that JavaScript cannot represent. No schema contains this character. */
-const EXACT_NUMBER = '\u0000'
+const EXACT_NUMBER_PREFIX = '\u0000'
 
 /**
  * Parses JSON. A number that JavaScript would round becomes a string that starts with `\u0000`, so that
@@ -24,7 +24,7 @@ export function parseExactJson(text: string): JsonValue {
     JSON.parse(text) // checks the syntax before the tokens are replaced
     const markedText = text.replace(TOKENS, (token) =>
       /^[-\d]/.test(token) && String(Number(token)) !== token && isInteger(token)
-        ? JSON.stringify(EXACT_NUMBER + token)
+        ? JSON.stringify(EXACT_NUMBER_PREFIX + token)
         : token,
     )
     return JSON.parse(markedText) as JsonValue // JSON.parse returns nothing else
@@ -48,9 +48,9 @@ export function sortedJson(value: JsonValue): string {
   return `{${entries.map(([key, item]) => `${JSON.stringify(key)}:${sortedJson(item)}`).join(',')}}`
 }
 
-/** True for a JSON number that a parser has replaced because JavaScript would round it. */
+/** True for a string that `parseExactJson` created from a number that JavaScript would round. */
 export function isExactNumber(value: JsonValue): boolean {
-  return typeof value === 'string' && value.startsWith(EXACT_NUMBER)
+  return typeof value === 'string' && value.startsWith(EXACT_NUMBER_PREFIX)
 }
 
 function isInteger(token: string): boolean {

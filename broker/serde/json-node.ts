@@ -25,7 +25,7 @@ export interface JsonEntry {
   readonly value: JsonNode
 }
 
-/** Maximum number of nested objects and arrays. */
+/** Maximum nesting depth of objects and arrays. */
 const MAX_DEPTH = 500
 
 const SPACE = /[ \t\r\n]*/y
@@ -47,7 +47,7 @@ export function memberOf(node: JsonNode, key: string): JsonNode | undefined {
 }
 
 /**
- * Returns the path of a value for messages, for example `items[2].price`. Returns an empty string for the whole
+ * Returns the path of a value for error messages, for example `items[2].price`. Returns an empty string for the whole
  * document.
  */
 export function pathTo(root: JsonNode, { start, end }: Range): string {

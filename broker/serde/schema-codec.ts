@@ -13,9 +13,9 @@ export interface SchemaCodec {
   /** Decodes the bytes after the magic byte and schema id. Numbers keep all digits. @throws PayloadError. */
   decode(bytes: Buffer): string
   /**
-   * Compiles a path of keys and indexes in the decoded text. The function returns the JSON text of this value, or null
-   * if the text does not have it. It is faster than `decode`, and fails for the same payloads. Some formats do not have
-   * this method.
+   * Compiles a path of keys and indexes in the decoded text. The compiled function returns the JSON text of the value
+   * at this path, or null if the path does not exist. It is faster than `decode`, and fails for the same payloads. Some
+   * formats do not have this method.
    * @throws PayloadError from the returned function.
    */
   compileField?(path: readonly string[]): (bytes: Buffer) => string | null

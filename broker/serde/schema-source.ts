@@ -3,7 +3,10 @@
 /** The names of the schema types in Confluent's REST API. */
 export type SchemaType = 'AVRO' | 'JSON' | 'PROTOBUF'
 
-/** A schema that another schema uses, by the name in the text (Avro: full name, JSON: `$ref`, Protobuf: import path). */
+/**
+ * A schema that another schema refers to. `name` is the full name (Avro), the `$ref` (JSON) or the import path
+ * (Protobuf).
+ */
 export interface ReferencedSchema {
   readonly name: string
   readonly text: string

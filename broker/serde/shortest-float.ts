@@ -4,7 +4,7 @@ const MAX_FLOAT_DIGITS = 9
 /** The largest 32-bit float. Its shortest text is slightly larger, and Protobuf's JSON parsers reject that. */
 const MAX_FLOAT = 3.4028234663852886e38
 
-/** Returns the shortest text for a 32-bit number. `String` would return 0.10000000149011612 for 0.1. */
+/** Returns the shortest text for a 32-bit float. `String` would return 0.10000000149011612 for 0.1. */
 export function shortestFloat(value: number): string {
   for (let digits = 1; digits < MAX_FLOAT_DIGITS; digits += 1) {
     const rounded = Number(value.toPrecision(digits))

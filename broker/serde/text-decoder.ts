@@ -45,8 +45,8 @@ export function isJson(text: string): boolean {
 
 /** Decodes the first `maxBytes` of a payload. Returns null when the bytes are not text. Synchronous, for previews. */
 export function decodeStart(bytes: Buffer, maxBytes: number): string | null {
-  const isCut = bytes.length > maxBytes
-  const text = readText(isCut ? trimPartialCharacter(bytes.subarray(0, maxBytes)) : bytes)
+  const isTruncated = bytes.length > maxBytes
+  const text = readText(isTruncated ? trimPartialCharacter(bytes.subarray(0, maxBytes)) : bytes)
   return typeof text === 'string' ? text : null
 }
 

@@ -43,7 +43,7 @@ it.each<readonly [SchemaText['type'], string]>([
   ['AVRO', JSON.stringify(AVRO)],
   ['PROTOBUF', PROTO],
   ['JSON', JSON.stringify(JSON_SCHEMA)],
-])('a sample of a schema of the type %s can be encoded', (type, text) => {
+])('generates a sample value that the %s codec can encode', (type, text) => {
   const codec = openSchemaCodec({ type, text, references: [] })
   const sample = sampleText(codec.describeText())
   expect(Object.keys(JSON.parse(sample) as object)).toContain('id')

@@ -31,7 +31,7 @@ export function definitionRef(name: string): string {
   return `#/definitions/${name.replaceAll('~', '~0').replaceAll('/', '~1')}`
 }
 
-/** Maximum number of levels in a sample. Recursive types end there. */
+/** Maximum nesting depth of references in a sample. */
 const MAX_SAMPLE_DEPTH = 8
 
 /** Returns an example of a value, indented with two spaces. */
@@ -68,10 +68,15 @@ function sample(schema: TextSchema | boolean, scope: SampleScope): JsonValue | u
     const item = Array.isArray(schema.items) ? undefined : sample((schema.items ?? true) as TextSchema, scope)
     return item === undefined || item === null ? [] : [item]
   }
-  return SCALARS[type ?? ''] ?? null
+  return SCALAR_SAMPLES[type ?? ''] ?? null
 }
 
-const SCALARS: Readonly<Record<string, JsonValue>> = { string: '', integer: 0, number: 0, boolean: false }
+const SCALAR_SAMPLES: Readonly<Record<string, JsonValue>> = {
+  string: '',
+  integer: 0,
+  number: 0,
+  boolean: false,
+}
 
 function sampleObject(
   { properties = {}, required = [] }: TextSchema,

@@ -59,7 +59,7 @@ async function acquireFromLeader(
     const { responses } = await member.fetch({ maxWaitMs: 500 }).catch(() => ({ responses: [] }))
     const partition = responses[0]?.partitions[0]
     if (partition?.errorCode !== 0 || partition.acquiredRecords.length === 0) {
-      member.leave()
+      member.disconnect()
       return false
     }
     result = [

@@ -19,14 +19,12 @@ import { type Uuid, ZERO_UUID } from '../wire/reader.ts'
 import { readOtlpValues } from './otlp-values.ts'
 
 /**
- * Maximum number of known client instances. The instance that was inactive for the longest time is removed
- * first.
+ * Size of the LRU cache of client instances.
  */
 const MAX_INSTANCES = 16_384
 
 /**
- * Maximum length of a client attribute that can match a subscription. This limits the time for regular
- * expressions.
+ * Longer client attributes never match a subscription. This bounds the time spent in regular expressions.
  */
 const MAX_MATCHED_CHARS = 256
 

@@ -9,7 +9,7 @@ const metric = (name: string, type: number) =>
   field(2, field(1, Buffer.from(name)), field(type, point(2), point(5)))
 const PUSH = field(1, field(2, metric('latency.max', 5), metric('sent.total', 7), metric('bad name', 5)))
 
-it('reads the largest gauge and the total of sums', () => {
+it('returns the maximum data point of a gauge, and the total of a sum', () => {
   expect(Object.fromEntries(readOtlpValues(PUSH))).toEqual({ 'latency.max': 5, 'sent.total': 7 })
 })
 

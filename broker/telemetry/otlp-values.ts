@@ -1,6 +1,6 @@
 /**
- * Reads the gauges and sums of an OpenTelemetry `MetricsData` message. It reads the few fields itself, because a
- * Protobuf library would delay the start of every broker.
+ * Reads the gauges and sums of an OpenTelemetry `MetricsData` message. The few fields are decoded by hand, because
+ * loading a Protobuf library would slow down broker startup.
  */
 import { readInt64 } from '../base/int64.ts'
 
@@ -15,23 +15,25 @@ const METRIC_NAME = /^[\w.-]{1,200}$/
  */
 export function readOtlpValues(bytes: Buffer): ReadonlyMap<string, number> {
   const budget = { fields: MAX_FIELDS }
-  const at = (message: Buffer, ...path: readonly number[]) =>
+  const fieldsAtPath = (message: Buffer, ...path: readonly number[]) =>
     path.reduce((parents, field) => parents.flatMap((parent) => fieldsOf(parent, field, budget)), [message])
   const numbersOf = (points: readonly Buffer[]) =>
     points
       .flatMap((point) => [
-        ...at(point, 4).flatMap((double) => (double.length === 8 ? [double.readDoubleLE()] : [])),
-        ...at(point, 6).flatMap((integer) => (integer.length === 8 ? [Number(readInt64(integer, 0))] : [])),
+        ...fieldsAtPath(point, 4).flatMap((double) => (double.length === 8 ? [double.readDoubleLE()] : [])),
+        ...fieldsAtPath(point, 6).flatMap((integer) =>
+          integer.length === 8 ? [Number(readInt64(integer, 0))] : [],
+        ),
       ])
       .filter(Number.isFinite)
   const values = new Map<string, number>()
-  // resource_metrics, scope_metrics, metrics
-  for (const metric of at(bytes, 1, 2, 2)) {
-    const name = at(metric, 1)[0]?.toString() ?? ''
+  // Fields 1, 2 and 2 are resource_metrics, scope_metrics and metrics.
+  for (const metric of fieldsAtPath(bytes, 1, 2, 2)) {
+    const name = fieldsAtPath(metric, 1)[0]?.toString() ?? ''
     if (!METRIC_NAME.test(name) || values.size === MAX_METRICS) continue
-    for (const gauge of numbersOf(at(metric, 5, 1)))
+    for (const gauge of numbersOf(fieldsAtPath(metric, 5, 1)))
       values.set(name, Math.max(values.get(name) ?? gauge, gauge))
-    for (const sum of numbersOf(at(metric, 7, 1))) values.set(name, (values.get(name) ?? 0) + sum)
+    for (const sum of numbersOf(fieldsAtPath(metric, 7, 1))) values.set(name, (values.get(name) ?? 0) + sum)
   }
   return values
 }

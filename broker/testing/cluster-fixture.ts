@@ -51,7 +51,7 @@ export interface ClusterFixtureOptions {
   readonly security?: NodeSecurity
 }
 
-/** The destination and the client of a request. */
+/** The API version, the target broker and the client identity of a request. */
 export interface CallOptions {
   readonly version: number
   readonly broker?: number
@@ -414,7 +414,7 @@ export class ClusterFixture {
       onFatal: (error: unknown) => void this.fatalErrors.push(error),
       onStorageLost: () => {
         this.storageLost.add(nodeId)
-        view.cut() // closes the connections, like the end of a worker
+        view.cut() // closes the connections, as if the worker had exited
       },
     }
     return [runtime, options, logger]

@@ -44,7 +44,7 @@ export interface ControllerFixture {
   readonly createSettings: CreateSettings
 }
 
-/** Opens a controller. A disk from an earlier controller contains its log. */
+/** Opens a controller. Pass the disk of an earlier controller to simulate a restart. */
 export async function openController(
   options: { disk?: MemoryDisk; clock?: ManualClock; snapshots?: SnapshotLimits } = {},
 ): Promise<ControllerFixture> {

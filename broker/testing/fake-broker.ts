@@ -22,7 +22,7 @@ import { Writer } from '../wire/writer.ts'
 
 /** A script returns this value to close the connection. */
 export const CLOSE_CONNECTION = Symbol('close the connection')
-/** A script returns this value if it must not respond. */
+/** A script returns this value to leave the request unanswered. */
 export const NO_RESPONSE = Symbol('no response')
 
 /** Supported versions by API name. */
@@ -44,7 +44,7 @@ export class FakeBroker {
   readonly port: number
   readonly requests: ReceivedRequest[] = []
   readonly ranges: ServedRanges
-  /** The response to an ApiVersions request with an unsupported version. */
+  /** Whether an unsupported ApiVersions version gets UNSUPPORTED_VERSION or a closed connection. */
   onUnknownApiVersions: 'answer' | 'hangUp' = 'answer'
   isDown = false
   readonly connections = new Set<FakeConnection>()
@@ -111,9 +111,9 @@ export class FakeBroker {
       return api.key === apiVersions.key ? this.#frame(api, header, this.#versions()) : CLOSE_CONNECTION
     }
     // The script was registered for this API, so the types match.
-    const respond = await script(request as never, header.apiVersion)
-    if (respond === CLOSE_CONNECTION) return CLOSE_CONNECTION
-    return respond === NO_RESPONSE ? null : this.#frame(api, header, respond)
+    const responseValue = await script(request as never, header.apiVersion)
+    if (responseValue === CLOSE_CONNECTION) return CLOSE_CONNECTION
+    return responseValue === NO_RESPONSE ? null : this.#frame(api, header, responseValue)
   }
 
   #versions() {
@@ -126,10 +126,14 @@ export class FakeBroker {
     }
   }
 
-  #frame(api: AnyApiCodec, header: ReturnType<typeof decodeRequestHeader>, respond: unknown): Uint8Array[] {
+  #frame(
+    api: AnyApiCodec,
+    header: ReturnType<typeof decodeRequestHeader>,
+    responseValue: unknown,
+  ): Uint8Array[] {
     const writer = new Writer()
     encodeResponseHeader(writer, api, header)
-    api.response.encode(writer, respond, header.apiVersion)
+    api.response.encode(writer, responseValue, header.apiVersion)
     return frameOf(writer.finish())
   }
 }
@@ -176,7 +180,7 @@ export class FakeConnection implements NetworkConnection {
   readonly #broker: FakeBroker
   readonly #assembler = new FrameAssembler({ maxFrameBytes: 128 * MIB })
   #handler: ConnectionHandler | null = null
-  #turn: Promise<void> = Promise.resolve()
+  #responseQueue: Promise<void> = Promise.resolve()
   #isClosed = false
 
   constructor(broker: FakeBroker) {
@@ -195,7 +199,7 @@ export class FakeConnection implements NetworkConnection {
     if (this.#isClosed) return false
     this.#assembler.push(Buffer.concat(chunks), (frame) => {
       const copy = Buffer.from(frame)
-      this.#turn = this.#turn.then(() => this.#answer(copy))
+      this.#responseQueue = this.#responseQueue.then(() => this.#sendResponse(copy))
     })
     return true
   }
@@ -218,12 +222,12 @@ export class FakeConnection implements NetworkConnection {
     this.#end(new NetworkError('RESET', `${this.remoteHost}:${this.remotePort} reset the connection`))
   }
 
-  async #answer(frame: Buffer): Promise<void> {
+  async #sendResponse(frame: Buffer): Promise<void> {
     if (this.#isClosed) return
-    const respond = await this.#broker.respond(frame)
-    if (this.#isClosed || respond === null) return
-    if (respond === CLOSE_CONNECTION) this.#end(null)
-    else this.#handler?.onData(Buffer.concat(respond))
+    const responseValue = await this.#broker.respond(frame)
+    if (this.#isClosed || responseValue === null) return
+    if (responseValue === CLOSE_CONNECTION) this.#end(null)
+    else this.#handler?.onData(Buffer.concat(responseValue))
   }
 
   #end(error: NetworkError | null): void {

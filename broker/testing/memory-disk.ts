@@ -5,9 +5,9 @@ import type { Random } from '../base/random.ts'
  * An in-memory disk that can simulate a full disk, a process that is killed during a write, and failed reads. Written
  * bytes remain after the process is killed, as in the page cache.
  *
- * After a power failure, bytes at the end of a file that were not synced may be missing or zero, as in a journalling
- * file system. Files that were created, renamed or deleted after the last sync of any file may be reverted, the latest
- * change first. Directories are durable immediately.
+ * After a power failure, bytes at the end of a file that were not fsynced can be missing or zero, as in a journalling
+ * file system. Files that were created, renamed or deleted since the last fsync can be reverted, starting with the
+ * latest change. Directories are durable immediately.
  */
 export class MemoryDisk implements Disk {
   readonly #files = new Map<string, Content>()
@@ -24,13 +24,13 @@ export class MemoryDisk implements Disk {
   failWriteOf: (path: string) => boolean = () => false
   /** Paths for which truncation fails. */
   failTruncateOf: (path: string) => boolean = () => false
-  /** Returns a promise that a sync of this path must wait for, or null. */
+  /** Lets a test delay fsync: the sync of a path waits for the returned promise. Null means no delay. */
   holdSyncOf: (path: string) => Promise<void> | null = () => null
   /** Number of writes. */
   writeCount = 0
   readCount = 0
   openFileCount = 0
-  /** Number of renamed, deleted and new files before the simulated process is killed. */
+  /** Number of files that can be created, renamed or deleted before the simulated process is killed. */
   changesUntilKill = Number.POSITIVE_INFINITY
   /** Functions that revert the renames, deletions and new files since the last sync, in order. */
   #journal: ((files: Map<string, Content>) => void)[] = []
@@ -44,7 +44,7 @@ export class MemoryDisk implements Disk {
     return copy
   }
 
-  /** Returns a copy with the files as they may be after a power failure. */
+  /** Returns a copy with the files in a random state that a power failure could leave. */
   afterPowerLoss(random: Random): MemoryDisk {
     const copy = new MemoryDisk()
     const files = new Map(this.#files)
@@ -66,7 +66,7 @@ export class MemoryDisk implements Disk {
     return Buffer.from(content.bytes.subarray(0, content.size))
   }
 
-  /** Changes the content of a file, like a disk error. */
+  /** Replaces the content of a file, to simulate corruption. */
   overwrite(path: string, bytes: Uint8Array): void {
     Object.assign(this.#content(path), durable(Buffer.from(bytes)))
   }
@@ -75,7 +75,7 @@ export class MemoryDisk implements Disk {
     this.#requireAlive(path)
     if (!this.#files.has(path)) {
       if (!options.create || !this.#directories.has(parentOf(path))) throw notFound(path)
-      this.#change(path, [path])
+      this.#journalChange(path, [path])
       this.#files.set(path, durable(Buffer.alloc(0)))
     }
     this.openFileCount += 1
@@ -94,7 +94,7 @@ export class MemoryDisk implements Disk {
     // This is atomic. If the process is killed or the disk is full, the old content remains.
     this.admit(path, content.length, () => {})
     this.commitNames()
-    this.#change(path, [path])
+    this.#journalChange(path, [path])
     this.#files.set(path, durable(Buffer.from(content)))
   }
 
@@ -134,7 +134,7 @@ export class MemoryDisk implements Disk {
       return
     }
     const content = this.#content(from)
-    this.#change(from, [from, to])
+    this.#journalChange(from, [from, to])
     this.#files.delete(from)
     this.#files.set(to, content)
   }
@@ -142,7 +142,7 @@ export class MemoryDisk implements Disk {
   removeFile(path: string): void {
     this.#requireAlive(path)
     if (!this.#files.has(path)) return
-    this.#change(path, [path])
+    this.#journalChange(path, [path])
     this.#files.delete(path)
   }
 
@@ -190,7 +190,7 @@ export class MemoryDisk implements Disk {
   }
 
   /** Records how to revert the creation, renaming or deletion of a file. */
-  #change(path: string, names: readonly string[]): void {
+  #journalChange(path: string, names: readonly string[]): void {
     if (this.changesUntilKill <= 0) {
       this.#isKilled = true
       throw new DiskError('IO', path, 'the process was killed here')
@@ -262,7 +262,7 @@ function survivingBytes(content: Content, random: Random): Buffer {
   const start = Math.min(content.syncedSize, content.size)
   const end = start + random.below(content.size - start + 1)
   const bytes = contentBytes(content)
-  // The file size may be durable before the bytes are.
+  // The new file size can reach the disk before the data does, which leaves zeros.
   return random.below(3) === 0 ? bytes.fill(0, end) : bytes.subarray(0, end)
 }
 

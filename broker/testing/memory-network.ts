@@ -13,7 +13,7 @@ import {
 
 const FIRST_FREE_PORT = 40_000
 
-/** Bytes in the queue above which the writer must wait. */
+/** The writer must wait if more than this many bytes are queued. */
 const HIGH_WATER_BYTES = 64 * 1024
 
 /** Overwrites reused memory with this byte. */
@@ -91,14 +91,14 @@ class MachineView implements NetworkView {
       ...options,
       onConnection: (connection) => {
         if (this.#isCut) connection.destroy()
-        else options.onConnection(this.#keep(connection))
+        else options.onConnection(this.#track(connection))
       },
     })
   }
 
   async connect(options: Parameters<Network['connect']>[0]): Promise<NetworkConnection> {
     if (this.#isCut) throw new NetworkError('REFUSED', 'this machine is disconnected')
-    return this.#keep(await this.#network.connect(options))
+    return this.#track(await this.#network.connect(options))
   }
 
   cut(): void {
@@ -111,7 +111,7 @@ class MachineView implements NetworkView {
     this.#isCut = false
   }
 
-  #keep(connection: NetworkConnection): NetworkConnection {
+  #track(connection: NetworkConnection): NetworkConnection {
     this.#connections.add(connection)
     return connection
   }

@@ -6,8 +6,8 @@ import { SCRAM_MECHANISMS, type ScramName } from '../security/sasl/scram.ts'
 type Exchange = (message: Buffer) => Promise<Buffer>
 
 /**
- * Authenticates and returns true if the server has proved that it knows the user. `changed` replaces parts of the last
- * message.
+ * Authenticates and returns true if the server has proved that it knows the user. `tamper` lets a test tamper with the
+ * client-final message.
  */
 export async function authenticateWithScram(
   exchange: Exchange,
@@ -17,7 +17,7 @@ export async function authenticateWithScram(
     readonly password: string
     readonly isToken?: boolean
   },
-  changed: (final: string) => string = (final) => final,
+  tamper: (final: string) => string = (final) => final,
 ): Promise<boolean> {
   const { hash, keyBytes } = SCRAM_MECHANISMS[user.mechanism]
   const name = user.username.replaceAll('=', '=3D').replaceAll(',', '=2C')
@@ -31,6 +31,6 @@ export async function authenticateWithScram(
   const authMessage = `${clientFirst},${first},${withoutProof}`
   const signature = hmac(createHash(hash).update(clientKey).digest(), authMessage)
   const proof = Buffer.from(clientKey.map((byte, index) => byte ^ (signature[index] ?? 0)))
-  const final = await exchange(Buffer.from(changed(`${withoutProof},p=${proof.toString('base64')}`)))
+  const final = await exchange(Buffer.from(tamper(`${withoutProof},p=${proof.toString('base64')}`)))
   return final.toString() === `v=${hmac(hmac(salted, 'Server Key'), authMessage).toString('base64')}`
 }

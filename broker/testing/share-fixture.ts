@@ -73,12 +73,12 @@ export async function storedState(
 }
 
 /** Makes the leader load the share partition before the first fetch of a test. */
-export async function loadShared(
+export async function loadSharePartition(
   cluster: ClusterFixture,
   key: { readonly groupId: string; readonly topicId: Uuid },
 ): Promise<void> {
   const member = await ShareMember.join(cluster, { ...key, memberId: 'loader' })
-  // The second request is handled after the first one has started loading.
+  // The first fetch makes the leader load the partition. The second fetch ensures that loading has started.
   await member.fetch({ maxRecords: 0 })
   await member.fetch({ maxRecords: 0, maxWaitMs: 0 })
   // Keep the session, because the leader unloads the partition when the last session of the group ends.
@@ -190,7 +190,7 @@ export class ShareMember {
   }
 
   /** Closes the connection. */
-  leave(): void {
+  disconnect(): void {
     this.#connection.close()
   }
 }

@@ -45,7 +45,7 @@ export class ConsumerProtocolClient implements SimulatedConsumer {
   #owned: OwnedPartitions = NO_PARTITIONS
   /** The last assignment that has not been applied yet. */
   #newAssignment: NonNullable<ConsumerGroupHeartbeatResponseInput['assignment']> | null = null
-  #answer: TrackedPromise<ConsumerGroupHeartbeatResponseInput> | null = null
+  #pendingHeartbeat: TrackedPromise<ConsumerGroupHeartbeatResponseInput> | null = null
 
   constructor(name: string, subscription: SimulatedConsumer['subscription'], random: SeededRandom) {
     this.name = name
@@ -58,9 +58,9 @@ export class ConsumerProtocolClient implements SimulatedConsumer {
   }
 
   sendRequests(fixture: GroupFixture): void {
-    if (this.#answer !== null) return
+    if (this.#pendingHeartbeat !== null) return
     const pendingAssignment = this.#newAssignment
-    // Revokes partitions some time after the request.
+    // Applies the new assignment after a random number of heartbeats.
     if (pendingAssignment !== null && this.#random.below(3) > 0) {
       this.#newAssignment = null
       this.#owned = new Set(
@@ -69,23 +69,23 @@ export class ConsumerProtocolClient implements SimulatedConsumer {
         ),
       )
     }
-    this.#answer = fixture.consumerHeartbeat(this.#request())
+    this.#pendingHeartbeat = fixture.consumerHeartbeat(this.#request())
   }
 
   collect(): void {
-    const answer = this.#answer
-    if (answer === null || (answer.value === null && answer.error === null)) return
-    this.#answer = null
-    if (answer.value === null) {
+    const result = this.#pendingHeartbeat
+    if (result === null || (result.value === null && result.error === null)) return
+    this.#pendingHeartbeat = null
+    if (result.value === null) {
       // After a fencing error, revokes all partitions and joins again.
       this.#epoch = 0
       this.#owned = NO_PARTITIONS
       this.#newAssignment = null
       return
     }
-    this.#epoch = answer.value.memberEpoch
-    if (answer.value.assignment !== null && answer.value.assignment !== undefined) {
-      this.#newAssignment = answer.value.assignment
+    this.#epoch = result.value.memberEpoch
+    if (result.value.assignment !== null && result.value.assignment !== undefined) {
+      this.#newAssignment = result.value.assignment
     }
   }
 
@@ -134,7 +134,7 @@ export class ClassicProtocolClient implements SimulatedConsumer {
   #sync: TrackedPromise<SyncGroupResponseInput> | null = null
   #mustJoin = true
   #image: ClusterImage | null = null
-  #syncNext: JoinGroupResponseInput | null = null
+  #joinResponseToSync: JoinGroupResponseInput | null = null
 
   constructor(name: string, topics: readonly string[]) {
     this.name = name
@@ -148,9 +148,9 @@ export class ClassicProtocolClient implements SimulatedConsumer {
   sendRequests(fixture: GroupFixture): void {
     this.#image = fixture.image
     if (this.#join !== null || this.#sync !== null) return
-    if (this.#syncNext !== null) {
-      this.#startSync(fixture, this.#syncNext)
-      this.#syncNext = null
+    if (this.#joinResponseToSync !== null) {
+      this.#startSync(fixture, this.#joinResponseToSync)
+      this.#joinResponseToSync = null
       return
     }
     if (!this.#mustJoin) {
@@ -186,16 +186,16 @@ export class ClassicProtocolClient implements SimulatedConsumer {
     const response = this.#join
     if (response === null || (response.value === null && response.error === null)) return
     this.#join = null
-    const answer = response.value
-    const error = answer === null ? response.error : errorOf(answer)
-    if (answer !== null && error === 'NONE') {
-      this.#memberId = answer.memberId
-      this.#generation = answer.generationId ?? -1
-      this.#syncNext = answer
+    const result = response.value
+    const error = result === null ? response.error : errorOf(result)
+    if (result !== null && error === 'NONE') {
+      this.#memberId = result.memberId
+      this.#generation = result.generationId ?? -1
+      this.#joinResponseToSync = result
       return
     }
     this.#mustJoin = true
-    if (error === 'MEMBER_ID_REQUIRED') this.#memberId = answer?.memberId ?? ''
+    if (error === 'MEMBER_ID_REQUIRED') this.#memberId = result?.memberId ?? ''
     else if (error !== 'REBALANCE_IN_PROGRESS') this.#memberId = ''
   }
 

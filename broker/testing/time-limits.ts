@@ -4,7 +4,7 @@
  */
 import os from 'node:os'
 
-/** Maximum factor for time limits. With a higher load, tests may fail. */
+/** Time limits grow by at most this factor. Under a higher load, tests might time out. */
 const MAX_SLOWNESS = 10
 
 /** How many times slower this machine is than an idle machine. 1 if the system does not report its load. */

@@ -72,7 +72,7 @@ export async function sendToCoordinator<Req, ReqInput, Res, ResInput>(
   return fixture.call(call.api, call.body, { version: call.version, broker: nodeId })
 }
 
-/** The key of the transaction coordinator. */
+/** The FindCoordinator key of the test's transactional id. */
 export const TRANSACTIONAL_KEY = { key: TRANSACTIONAL_ID, keyType: 1 }
 
 /** Sends InitProducerId until no earlier transaction is pending. */
@@ -81,9 +81,9 @@ export async function init(
   identity: Producer = { producerId: -1, producerEpoch: -1 },
   transactionTimeoutMs = 60_000,
 ) {
-  let answer = { errorCode: 0, producerId: -1, producerEpoch: -1 }
+  let coordinatorResponse = { errorCode: 0, producerId: -1, producerEpoch: -1 }
   await fixture.until(async () => {
-    answer = await sendToCoordinator(fixture, TRANSACTIONAL_KEY, {
+    coordinatorResponse = await sendToCoordinator(fixture, TRANSACTIONAL_KEY, {
       api: initProducerId,
       body: {
         transactionalId: TRANSACTIONAL_ID,
@@ -94,17 +94,17 @@ export async function init(
       version: 4,
     })
     return !['CONCURRENT_TRANSACTIONS', 'COORDINATOR_LOAD_IN_PROGRESS', 'NOT_COORDINATOR'].includes(
-      errorNameOf(answer.errorCode),
+      errorNameOf(coordinatorResponse.errorCode),
     )
   })
-  return answer
+  return coordinatorResponse
 }
 
 /** Sends AddPartitionsToTxn as clients with transaction version 1 do. */
 export async function add(fixture: ClusterFixture, producer: Producer, topic = 'orders'): Promise<string> {
   let name = ''
   await fixture.until(async () => {
-    const answer = await sendToCoordinator(fixture, TRANSACTIONAL_KEY, {
+    const coordinatorResponse = await sendToCoordinator(fixture, TRANSACTIONAL_KEY, {
       api: addPartitionsToTxn,
       body: {
         v3AndBelowTransactionalId: TRANSACTIONAL_ID,
@@ -114,7 +114,8 @@ export async function add(fixture: ClusterFixture, producer: Producer, topic = '
       },
       version: 3,
     })
-    const code = answer.resultsByTopicV3AndBelow[0]?.resultsByPartition[0]?.partitionErrorCode ?? -1
+    const code =
+      coordinatorResponse.resultsByTopicV3AndBelow[0]?.resultsByPartition[0]?.partitionErrorCode ?? -1
     name = errorNameOf(code)
     return name !== 'CONCURRENT_TRANSACTIONS'
   })
@@ -166,18 +167,18 @@ export async function send(
 
 /** Sends EndTxn. */
 export async function end(fixture: ClusterFixture, producer: Producer, isCommit: boolean, version = 3) {
-  const answer = await sendToCoordinator(fixture, TRANSACTIONAL_KEY, {
+  const coordinatorResponse = await sendToCoordinator(fixture, TRANSACTIONAL_KEY, {
     api: endTxn,
     body: { transactionalId: TRANSACTIONAL_ID, ...producer, committed: isCommit },
     version,
   })
-  return { ...answer, error: errorNameOf(answer.errorCode) }
+  return { ...coordinatorResponse, error: errorNameOf(coordinatorResponse.errorCode) }
 }
 
-/** The values that a read-committed consumer returns, according to the rules for clients. */
+/** Returns the values that a read_committed consumer sees. Filters aborted transactions as Kafka's clients do. */
 export async function readCommittedValues(fixture: ClusterFixture, broker = 1): Promise<string[]> {
   const values: string[] = []
-  const openProducers = new Set<Int64>()
+  const abortedProducers = new Set<Int64>()
   for (let fetchOffset = 0; ; ) {
     const { records, abortedTransactions } = await fetchCommitted(fixture, { fetchOffset, broker })
     const headers = splitBatches(records ?? Buffer.alloc(0), 'tolerant')
@@ -186,15 +187,15 @@ export async function readCommittedValues(fixture: ClusterFixture, broker = 1): 
     for (const header of headers) {
       fetchOffset = header.lastOffset + 1
       for (const { producerId, firstOffset } of abortedList)
-        if (firstOffset <= header.lastOffset) openProducers.add(producerId)
+        if (firstOffset <= header.lastOffset) abortedProducers.add(producerId)
       if (header.isControl) {
-        if (openProducers.delete(header.producerId)) {
+        if (abortedProducers.delete(header.producerId)) {
           const index = abortedList.findIndex(({ producerId }) => producerId === header.producerId)
           abortedList.splice(index, 1)
         }
         continue
       }
-      if (header.isTransactional && openProducers.has(header.producerId)) continue
+      if (header.isTransactional && abortedProducers.has(header.producerId)) continue
       values.push(...decodeRecords(records, header).map(({ value }) => String(value)))
     }
   }

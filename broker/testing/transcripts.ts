@@ -39,7 +39,7 @@ export function describeTranscripts(directory: string, begin: () => RunEvent): v
   })
 }
 
-/** The words of an event. The word before a value is its name. */
+/** Parses an event line: a verb, followed by flags and `name value` pairs. */
 export class EventWords {
   readonly verb: string
   readonly #words: readonly string[]

@@ -1,4 +1,4 @@
-/** Finds the records and fields of Avro and JSON schemas. */
+/** Finds the records and fields that can have tags in Avro and JSON schemas. */
 import { type JsonNode, memberOf, parseJsonNode } from '../../serde/json-node.ts'
 import { avroOutline } from '../formats/avro/avro-outline.ts'
 import { jsonTags, type TagTarget } from './tag-target.ts'

@@ -121,7 +121,7 @@ function readMeta(text: string, options: readonly Tokens[]): Meta {
   return { tags, others }
 }
 
-/** Returns no option if there are no entries. */
+/** Returns the text of the option in a list, or an empty list if there are no entries. */
 function writeMeta(name: string, { tags, others }: Meta): readonly string[] {
   const entries = tags.length === 0 ? others : [...others, `tags: ${JSON.stringify(tags)}`]
   return entries.length === 0 ? [] : [`(${name}) = { ${entries.join(', ')} }`]

@@ -16,8 +16,8 @@ export interface CheckedPair<Schema> {
 }
 
 /**
- * Registers `next` in two subjects. In the first, `previous` is the latest version. In the second, it is an older
- * version, which only the transitive levels check.
+ * Checks `next` against two version histories. In the first, `previous` is the latest version. In the second,
+ * `previous` is an older version, which only the transitive levels check.
  */
 export function expectLevels<Schema extends ParsedSchema>(
   format: SchemaFormat<Schema>,
@@ -35,17 +35,22 @@ export function expectLevels<Schema extends ParsedSchema>(
     return Object.fromEntries(LEVELS.map((level) => [level, accepts(level)]))
   }
   const isFull = isBackward && isForward
-  const always = {
+  const sameForBothHistories = {
     NONE: true,
     BACKWARD_TRANSITIVE: isBackward,
     FORWARD_TRANSITIVE: isForward,
     FULL_TRANSITIVE: isFull,
   }
   expect(verdictsAfter(previous)).toEqual({
-    ...always,
+    ...sameForBothHistories,
     BACKWARD: isBackward,
     FORWARD: isForward,
     FULL: isFull,
   })
-  expect(verdictsAfter(previous, next)).toEqual({ ...always, BACKWARD: true, FORWARD: true, FULL: true })
+  expect(verdictsAfter(previous, next)).toEqual({
+    ...sameForBothHistories,
+    BACKWARD: true,
+    FORWARD: true,
+    FULL: true,
+  })
 }

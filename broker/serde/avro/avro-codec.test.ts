@@ -18,7 +18,7 @@ describe('values survive decoding and encoding', () => {
     ['NaN', 'double', '00 00 00 00 00 00 f8 7f', '"NaN"'],
     ['negative infinity', 'float', '00 00 80 ff', '"-Infinity"'],
     ['negative zero', 'double', '00 00 00 00 00 00 00 80', '-0.0'],
-    ['a 32-bit number', 'float', 'cd cc cc 3d', '0.1'],
+    ['a 32-bit float', 'float', 'cd cc cc 3d', '0.1'],
     ['bytes', 'bytes', '06 00 ff 41', String.raw`"\u0000ÿA"`],
     ['quotes and umlauts', 'string', '08 22 c3 bc 0a', String.raw`"\"ü\n"`],
     [
@@ -38,7 +38,7 @@ describe('values survive decoding and encoding', () => {
       '-0.005',
     ],
     ['a date', { type: 'int', logicalType: 'date' }, '96 c5 02', '"2026-12-24"'],
-    ['a date that has no text', { type: 'int', logicalType: 'date' }, 'fe ff ff ff 0f', '2147483647'],
+    ['a date after the year 9999', { type: 'int', logicalType: 'date' }, 'fe ff ff ff 0f', '2147483647'],
     [
       'a timestamp before 1970',
       { type: 'long', logicalType: 'timestamp-micros' },
@@ -116,7 +116,7 @@ describe('avsc, an independent implementation,', () => {
     }),
   }))
 
-  it('reads what the codec writes, and writes the same bytes', () => {
+  it('writes bytes that the codec decodes and re-encodes unchanged', () => {
     fc.assert(
       fc.property(node, (value) => {
         const bytes = type.toBuffer(value)
@@ -140,7 +140,7 @@ describe('invalid payloads', () => {
   })
 
   it.each([
-    ['more bytes', Buffer.concat([valid, valid]), /more bytes follow/],
+    ['trailing bytes', Buffer.concat([valid, valid]), /more bytes follow/],
     ['a negative length', bytesOf('01'), /a length is negative/],
     ['an array with 2^40 items', bytesOf('00 80 80 80 80 80 80 01'), /more items than bytes/],
     ['an unknown union branch', bytesOf('00 00 08'), /has the index 4, but the last index is 1/],
@@ -176,7 +176,7 @@ describe('invalid JSON text', () => {
   it.each<readonly [string, string, RegExp]>([
     ['{"f0":"x","f1":[],"f2":null}', '"x"', /expects long/],
     ['{"f0":9223372036854775808,"f1":[],"f2":null}', '9223372036854775808', /range of long/],
-    ['{"f0":1,"f1":["A","B"],"f2":null}', '"B"', /E is one of A/],
+    ['{"f0":1,"f1":["A","B"],"f2":null}', '"B"', /E must be one of A/],
     ['{"f0":1,"f1":[],"f2":"2026-02-30"}', '"2026-02-30"', /a date such as "2026-12-24"/],
     ['{"f0":1,"f1":[],"f2":null,"g":2}', '2', /R has no field g/],
     ['{"f0":1,"f1":[]}', '{"f0":1,"f1":[]}', /R needs the field f2/],

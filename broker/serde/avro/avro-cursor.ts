@@ -3,7 +3,7 @@ import { RecordCursor } from '../../wire/record.ts'
 import { PayloadError } from '../payload-error.ts'
 
 /** Maximum nesting depth of records. */
-const MAX_DEPTH = 500
+const MAX_RECORD_DEPTH = 500
 
 /** Maximum number of zero-length items, such as nulls. Other items have at least one byte. */
 const MAX_EMPTY_ITEMS = 10_000
@@ -64,8 +64,8 @@ export class AvroCursor extends RecordCursor {
 
   enter(): void {
     this.#depth += 1
-    if (this.#depth > MAX_DEPTH)
-      throw new PayloadError(`The payload has more than ${MAX_DEPTH} levels of nested records.`)
+    if (this.#depth > MAX_RECORD_DEPTH)
+      throw new PayloadError(`The payload has more than ${MAX_RECORD_DEPTH} levels of nested records.`)
   }
 
   leave(): void {

@@ -1,6 +1,8 @@
 import { type AvroType, nameOfType } from './avro-type.ts'
 
-/** Returns the names that the decoded text can contain: fields, symbols, and the types that mark a union branch. */
+/**
+ * Returns the names that the decoded text can contain: field names, enum symbols, and the type names in union wrappers.
+ */
 export function avroNames(type: AvroType): readonly string[] {
   const names = new Set<string>()
   const visited = new Set<AvroType>()

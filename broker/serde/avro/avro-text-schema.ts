@@ -12,7 +12,7 @@ import { defaultText } from './compile-reader.ts'
 import { formatTime, type TimeType } from './logical-time.ts'
 import { hasWrappers } from './union-text.ts'
 
-/** Describes the JSON text of the values of an Avro type. */
+/** Converts an Avro type to a JSON schema that describes its decoded values. */
 export function avroTextSchema(type: AvroType): TextSchema {
   const definitions: Record<string, TextSchema> = {}
   const schema = describe(type, definitions)
@@ -56,7 +56,7 @@ function describe(type: AvroType, definitions: Record<string, TextSchema>): Text
       }
     case 'record':
       if (!Object.hasOwn(definitions, type.fullName)) {
-        definitions[type.fullName] = {} // a record can contain itself
+        definitions[type.fullName] = {} // a placeholder that stops the recursion if the record contains itself
         definitions[type.fullName] = describeRecord(type, definitions)
       }
       return { $ref: definitionRef(type.fullName) }

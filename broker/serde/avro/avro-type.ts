@@ -72,7 +72,7 @@ export interface RecordType extends NamedType {
 
 export type AvroType = PrimitiveType | ArrayType | MapType | UnionType | FixedType | EnumType | RecordType
 
-/** The name of the type for messages: a full name, or the kind. */
+/** Returns the full name of a named type, or the kind (such as `int`) of any other type. */
 export function nameOfType(type: AvroType): string {
   return 'fullName' in type ? type.fullName : type.kind
 }

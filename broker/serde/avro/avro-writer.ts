@@ -1,11 +1,11 @@
 import type { Int64 } from '../../base/int64.ts'
 import { varintSize, writeVarint } from '../../wire/record.ts'
 
-const FIRST_SIZE_BYTES = 256
+const INITIAL_SIZE_BYTES = 256
 
 /** Writes Avro's binary encoding to a growing buffer. */
 export class AvroWriter {
-  #bytes = Buffer.allocUnsafe(FIRST_SIZE_BYTES)
+  #bytes = Buffer.allocUnsafe(INITIAL_SIZE_BYTES)
   #length = 0
 
   /** The bytes written so far. */

@@ -27,7 +27,7 @@ export function compileField(type: AvroType, path: readonly string[]): AvroField
   return new FieldCompiler().compile(type, path)
 }
 
-/** Null if the value is skipped. */
+/** The remaining steps to the requested value. Null if the current value is not on the path, and is skipped. */
 type Path = readonly string[] | null
 
 class FieldCompiler {
@@ -111,7 +111,7 @@ class FieldCompiler {
   }
 }
 
-/** Returns the rest of the path inside of a child, or null if the path does not lead to this child. */
+/** Returns the rest of the path if its first step is `name`, and null otherwise. */
 function pathIn(path: Path, name: string): Path {
   return path !== null && path[0] === name ? path.slice(1) : null
 }

@@ -29,7 +29,7 @@ export function compileReader(writer: AvroType, reader: AvroType = writer): Avro
   return new Compiler().compile(writer, reader)
 }
 
-const NUMBERS = ['int', 'long', 'float', 'double']
+const NUMERIC_PROMOTION_ORDER = ['int', 'long', 'float', 'double']
 
 class Compiler {
   /** Caches the read function for each pair of writer and reader types, because records can be recursive. */
@@ -124,20 +124,20 @@ export function defaultText({ name, type, defaultValue }: RecordField): string {
   return compileReader(type)(encodeDefault(type, defaultValue))
 }
 
-/** Compares only the types themselves, not their fields. */
+/** A shallow check: compares kinds, names and sizes, but not fields or items. */
 function canRead(reader: AvroType, writer: AvroType): boolean {
   if (reader === writer) return true
   if ('fullName' in reader && 'fullName' in writer) {
-    const isSame = reader.name === writer.name || reader.aliases.includes(writer.fullName)
-    const hasSize =
+    const hasSameName = reader.name === writer.name || reader.aliases.includes(writer.fullName)
+    const hasSameSize =
       reader.kind !== 'fixed' || writer.kind !== 'fixed' || reader.sizeBytes === writer.sizeBytes
-    return reader.kind === writer.kind && isSame && hasSize
+    return reader.kind === writer.kind && hasSameName && hasSameSize
   }
   if (reader.kind === writer.kind) return true
   const isText = (kind: string) => kind === 'string' || kind === 'bytes'
   if (isText(reader.kind) && isText(writer.kind)) return true
-  const from = NUMBERS.indexOf(writer.kind)
-  return from >= 0 && from < NUMBERS.indexOf(reader.kind)
+  const from = NUMERIC_PROMOTION_ORDER.indexOf(writer.kind)
+  return from >= 0 && from < NUMERIC_PROMOTION_ORDER.indexOf(reader.kind)
 }
 
 function mismatch(writer: AvroType, reader: AvroType): AvroReader {
@@ -157,7 +157,7 @@ function readSymbol(writer: EnumType, reader: EnumType): AvroReader {
     const index = cursor.readIndex(texts.length)
     const text = texts[index]
     if (typeof text === 'string') return text
-    throw new PayloadError(`${reader.fullName} has neither ${writer.symbols[index]} nor a default.`)
+    throw new PayloadError(`${reader.fullName} has no symbol ${writer.symbols[index]} and no default.`)
   }
 }
 

@@ -7,7 +7,7 @@ export interface DecimalType {
   readonly scale: number
 }
 
-/** Returns a number in JSON, with all digits. */
+/** Formats a decimal as a JSON number, without rounding. */
 export function formatDecimal(bytes: Buffer, { scale }: DecimalType): string {
   if (bytes.length === 0) return '0'
   const value = BigInt.asIntN(bytes.length * 8, BigInt(`0x${bytes.toString('hex')}`))
@@ -30,9 +30,9 @@ export function encodeDecimal(text: string, { precision, scale }: DecimalType): 
   const digits = whole + fraction
   const unscaledDigits = shift >= 0 ? digits + '0'.repeat(shift) : digits.slice(0, shift)
   if (shift < 0 && /[1-9]/.test(digits.slice(shift)))
-    return `The type has ${scale} digits after the decimal point.`
+    return `The number must have at most ${scale} digits after the decimal point.`
   const value = BigInt(`${unscaledDigits || '0'}`)
-  if (String(value).length > precision) return `The type has at most ${precision} digits.`
+  if (String(value).length > precision) return `The number must have at most ${precision} digits.`
   return toBytes(sign === '-' ? -value : value)
 }
 

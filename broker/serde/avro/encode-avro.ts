@@ -146,7 +146,7 @@ class Encoder extends AvroWriter {
       (logical?.name === 'uuid' && uuidBytes(node.value)) ||
       (logical?.name === 'duration' && durationBytes(node.value)) ||
       Buffer.from(node.value, 'latin1')
-    // oxlint-disable-next-line no-control-regex -- a byte has any of these values
+    // oxlint-disable-next-line no-control-regex -- bytes include control characters
     const isValid = logical?.name === 'uuid' || /^[\u0000-\u00ff]*$/.test(node.value)
     if (isValid && (sizeBytes === null || bytes.length === sizeBytes)) return bytes
     return fail(type, node)
@@ -180,7 +180,7 @@ function durationBytes(text: string): Buffer | null {
 function symbolIndex(type: EnumType, node: JsonNode): number {
   const index = node.kind === 'string' ? type.symbols.indexOf(node.value) : -1
   if (index >= 0) return index
-  throw new PayloadError(`${type.fullName} is one of ${type.symbols.join(', ')}.`, node)
+  throw new PayloadError(`${type.fullName} must be one of ${type.symbols.join(', ')}.`, node)
 }
 
 function integerOf(type: PrimitiveType, node: JsonNode): Int64 {
@@ -201,7 +201,7 @@ function floatOf(type: PrimitiveType, node: JsonNode): number {
   return fail(type, node)
 }
 
-/** Returns the branch that `{"long": 5}` names. */
+/** Returns the branch and the inner value of a union wrapper such as `{"long": 5}`. */
 function branchOfWrapper(
   { branches }: UnionType,
   node: JsonNode,
@@ -220,8 +220,8 @@ function findBranch(union: UnionType, node: JsonNode): AvroType | undefined {
 }
 
 /**
- * Returns true if the value may fit the type. Checks a record by its fields, and a scalar by its value. Does not check
- * the items of arrays and maps.
+ * Returns true if the value might fit the type. Checks the field names of a record, and the value of a scalar. Does not
+ * check the items of arrays and maps.
  */
 function mayFitType(type: AvroType, node: JsonNode): boolean {
   if (type.kind === 'array' || type.kind === 'map' || type.kind === 'union')

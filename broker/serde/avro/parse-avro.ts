@@ -1,4 +1,7 @@
-/** Parses Avro schemas with the rules of the Avro 1.12 specification, and of the Java library where it is stricter. */
+/**
+ * Parses Avro schemas according to the Avro 1.12 specification. Where the Java library is stricter, follows the
+ * library.
+ */
 import { isExactNumber, type JsonValue } from '../exact-json.ts'
 import { InvalidSchemaError } from '../schema-source.ts'
 import { type AvroType, PRIMITIVES, type Primitive, type RecordField } from './avro-type.ts'
@@ -7,7 +10,7 @@ import { withLogicalType } from './logical-type.ts'
 
 const NAME = /^[A-Za-z_][A-Za-z0-9_]*$/
 
-/** Maximum number of nested types. */
+/** Maximum nesting depth of types. */
 const MAX_DEPTH = 200
 
 type JsonObject = { readonly [key: string]: JsonValue }
@@ -54,10 +57,10 @@ class Parser {
   }
 
   parse(schema: JsonValue, scope: Scope): AvroType {
-    if (scope.depth > MAX_DEPTH) fail(scope.path, `The schema has more than ${MAX_DEPTH} levels.`)
+    if (scope.depth > MAX_DEPTH) fail(scope.path, `The schema is nested more than ${MAX_DEPTH} levels deep.`)
     if (typeof schema === 'string') return this.#parseName(schema, scope)
     if (Array.isArray(schema)) return this.#parseUnion(schema, scope)
-    if (!isObject(schema)) fail(scope.path, 'A type is a name, an object or a list.')
+    if (!isObject(schema)) fail(scope.path, 'A type must be a name, an object or an array.')
     const { type } = schema
     switch (type) {
       case 'array':
@@ -108,20 +111,20 @@ class Parser {
     if (!Array.isArray(fieldSchemas)) fail(scope.path, `Record ${names.fullName} needs a list of fields.`)
     const recordScope = { ...scope, namespace: namespaceOf(names.fullName) }
     for (const [index, field] of fieldSchemas.entries()) {
-      const place = childScope(childScope(recordScope, 'fields'), String(index))
-      fields.push(this.#parseField(field, place))
+      const fieldScope = childScope(childScope(recordScope, 'fields'), String(index))
+      fields.push(this.#parseField(field, fieldScope))
       const { name } = fields[index] ?? { name: '' }
       if (fields.some((other, at) => at < index && other.name === name))
-        fail(place.path, `Record ${names.fullName} has the field ${name} twice.`)
+        fail(fieldScope.path, `Record ${names.fullName} has the field ${name} twice.`)
     }
     return type
   }
 
   #parseField(field: JsonValue, scope: Scope): RecordField {
-    if (!isObject(field)) fail(scope.path, 'A field is an object.')
+    if (!isObject(field)) fail(scope.path, 'A field must be an object.')
     const name = field['name']
     if (typeof name !== 'string' || !NAME.test(name))
-      fail(scope.path, `${JSON.stringify(name)} is not a field name.`)
+      fail(scope.path, `${JSON.stringify(name)} is not a valid field name.`)
     if (field['type'] === undefined) fail(scope.path, `Field ${name} needs a type.`)
     const type = this.parse(field['type'], childScope(scope, 'type'))
     const defaultValue = field['default']
@@ -210,7 +213,7 @@ function readStrings(value: JsonValue | undefined, { path }: Scope, key: string)
     value.every((item): item is string => typeof item === 'string' && !isExactNumber(item))
   )
     return value
-  return fail(path, `"${key}" is a list of strings.`)
+  return fail(path, `"${key}" must be an array of strings.`)
 }
 
 function isPrimitive(name: string): name is Primitive {

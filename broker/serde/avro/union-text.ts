@@ -20,7 +20,7 @@ export function shapesOf(type: AvroType): readonly Shape[] {
       return type.logical === undefined ? ['number'] : ['number', 'string']
     case 'float':
     case 'double':
-      return ['number', 'string'] // "NaN"
+      return ['number', 'string'] // NaN and the infinities are strings
     case 'bytes':
     case 'fixed':
       return type.logical?.name === 'decimal' ? ['number'] : ['string']

@@ -19,7 +19,7 @@ const codec = openJsonCodec({
 })
 
 describe('the JSON Schema codec', () => {
-  it('returns and writes the same text', () => {
+  it('does not change the text when it decodes or encodes', () => {
     const text = '{ "id": 9007199254740993 }'
     expect(codec.decode(Buffer.from(text))).toBe(text)
     expect(codec.encode(text).toString()).toBe(text)
@@ -39,7 +39,7 @@ describe('the JSON Schema codec', () => {
 
   it.each([
     ['{"id":1,"items":[{"sku":"a"},{"sku":5}]}', '5', 'The value must be string.'],
-    ['{"id":1,"extra":true}', 'true', 'The schema has no extra.'],
+    ['{"id":1,"extra":true}', 'true', 'The schema has no property extra.'],
     ['{"items":[]}', '{"items":[]}', "The value must have required property 'id'."],
   ])('%s: the error includes the location', (text, part, message) => {
     const start = text.lastIndexOf(part)

@@ -11,7 +11,7 @@ import { createValidator, draftOf, problemOf } from './schema-draft.ts'
 type Validate = (value: unknown) => { readonly reason: string; readonly path: readonly string[] } | null
 
 export function openJsonCodec(schema: SchemaText): SchemaCodec {
-  let validate: Validate | null = null // compiled when it is needed, because it takes several milliseconds
+  let validate: Validate | null = null // compiled lazily, because compiling takes several milliseconds
   return {
     decode: (bytes) => {
       const text = readText(bytes)
@@ -51,7 +51,10 @@ function compile({ text, references }: SchemaText): Validate {
       if (error === undefined) return { reason: 'The value does not match the schema.', path: [] }
       const extra: unknown = error.params['additionalProperty']
       return {
-        reason: typeof extra === 'string' ? `The schema has no ${extra}.` : `The value ${problemOf(error)}.`,
+        reason:
+          typeof extra === 'string'
+            ? `The schema has no property ${extra}.`
+            : `The value ${problemOf(error)}.`,
         path: [...stepsOf(error.instancePath), ...(typeof extra === 'string' ? [extra] : [])],
       }
     }

@@ -30,7 +30,7 @@ const META_SCHEMA_URL =
 /** `format` is not checked: patterns in the regex syntax of other languages must be accepted. */
 const AJV_OPTIONS = { strict: false, validateFormats: false, logger: false } as const
 
-/** Ajv compiles a meta-schema once. This takes tens of milliseconds. */
+/** Caches one Ajv instance per draft, because compiling a meta-schema takes tens of milliseconds. */
 const ajvByDraft = new Map<SchemaDraft, Ajv>()
 
 /** Returns the draft that `$schema` names, or `fallback`. */
@@ -97,13 +97,13 @@ export function createValidator(draft: SchemaDraft): Ajv {
 function createAjv(draft: SchemaDraft): Ajv {
   const AjvOfDraft = draft === '2020-12' ? Ajv2020 : draft === '2019-09' ? Ajv2019 : Ajv
   const ajv = new AjvOfDraft(AJV_OPTIONS)
-  // Duplicates are harmless, and looking for them takes quadratic time.
+  // Duplicates in a schema's lists are harmless, and `uniqueItems` takes quadratic time to find them.
   ajv.removeKeyword('uniqueItems')
   if (draft === 'draft-04') ajv.addSchema(draft04MetaSchema(ajv))
   return ajv
 }
 
-/** Ajv has no meta-schema of draft 4. The meta-schema of draft 7 is suitable when exclusive limits are booleans. */
+/** Ajv has no meta-schema for draft 4. Derives one from draft 7 by making the exclusive limits booleans. */
 function draft04MetaSchema(ajv: Ajv): AnySchemaObject {
   const schema = ajv.getSchema(DRAFT_07_URL)?.schema
   assert(typeof schema === 'object', 'Ajv has the meta-schema of draft 7')

@@ -27,7 +27,7 @@ interface ShownField {
 /** A cache, because protobufjs recalculates these properties on each access, which would dominate the decoding time. */
 const fieldsByType = new WeakMap<protobuf.Type, readonly ShownField[] | null>()
 
-/** Returns null for a message with its own JSON format. */
+/** Returns null for a well-known type, which has a special JSON format. */
 function fieldsOf(type: protobuf.Type): readonly ShownField[] | null {
   const cachedFields = fieldsByType.get(type)
   if (cachedFields !== undefined) return cachedFields
@@ -71,7 +71,7 @@ function defaultOf(field: protobuf.Field): unknown {
   return type.endsWith('64') ? '0' : 0
 }
 
-/** These messages have their own JSON format, for example a timestamp as a string. */
+/** True for Protobuf's well-known types. They have special JSON formats: for example, a Timestamp is a string. */
 export function isWellKnown({ fullName }: protobuf.Type): boolean {
   return fullName.startsWith('.google.protobuf.')
 }

@@ -1,6 +1,6 @@
 /**
- * The position of a message in its `.proto` file. Payloads in Confluent's wire format start with it. Example: `[1, 0]`
- * is the first message inside the second message.
+ * Message indexes identify a message type by its position in the `.proto` file. In Confluent's wire format, they follow
+ * the schema id. Example: `[1, 0]` is the first message inside the second message.
  */
 import protobuf from 'protobufjs'
 import { RecordCursor, varintSize, writeVarint } from '../../wire/record.ts'
@@ -10,7 +10,10 @@ import type { ProtoFile } from './parse-protobuf.ts'
 /** Maximum nesting depth of messages. */
 const MAX_DEPTH = 100
 
-/** Returns the message and the position after the indexes. @throws PayloadError; KafkaError for an incomplete payload. */
+/**
+ * Returns the message type and the byte position after the indexes. @throws PayloadError; KafkaError for an incomplete
+ * payload.
+ */
 export function readMessageType(
   file: ProtoFile,
   bytes: Buffer,

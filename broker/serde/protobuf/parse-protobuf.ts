@@ -23,9 +23,9 @@ export function parseProtoFile(text: string, references: readonly ReferencedSche
   const available = new Set(references.map(({ name }) => name))
   return asSchemaErrors('', () => {
     const imports = references.flatMap((reference) => parseInto(root, reference.text).imports ?? [])
-    const before = new Set(typesIn(root))
+    const importedTypes = new Set(typesIn(root))
     const parsed = parseInto(root, text)
-    const types = typesIn(root).filter((type) => !before.has(type))
+    const types = typesIn(root).filter((type) => !importedTypes.has(type))
     const [missing] = addBuiltInImports(root, [...imports, ...(parsed.imports ?? [])], (path) =>
       available.has(path),
     )
@@ -61,7 +61,7 @@ export function parseProtoFiles(files: readonly ReferencedSchema[]): ProtoFile['
   })
 }
 
-/** Returns the imports that are neither provided nor built in. */
+/** Adds the built-in files among `paths` to `root`. Returns the paths that are neither provided nor built in. */
 function addBuiltInImports(
   root: protobuf.Root,
   paths: readonly string[],

@@ -48,7 +48,7 @@ const codec = openProtobufCodec(SCHEMA, {})
 const decode = (hex: string) => JSON.parse(codec.decode(Buffer.from(hex, 'hex'))) as unknown
 
 describe('the Protobuf codec', () => {
-  it('finds the message with its indexes, and writes the same indexes', () => {
+  it('selects the message type by the message indexes, and writes the indexes when it encodes', () => {
     expect(decode('00')).toEqual(EMPTY_PARCEL)
     expect(decode('02 00'.replaceAll(' ', ''))).toEqual(EMPTY_PARCEL)
     expect(decode('0402000805')).toEqual({ n: 5 })
@@ -80,7 +80,7 @@ describe('the Protobuf codec', () => {
     expect(codec.encode(shown)).toEqual(bytes)
   })
 
-  it('can encode the text of the largest float', () => {
+  it('decodes and re-encodes the largest float', () => {
     const bytes = Buffer.from('001dffff7f7f', 'hex')
     expect(codec.encode(codec.decode(bytes))).toEqual(bytes)
   })

@@ -65,8 +65,9 @@ export function openPlainProtobufCodec(
 }
 
 /**
- * Returns the message and its position in the payload. Some JavaScript clients, such as kafkajs, write the first message
- * without indexes. Such a payload is accepted if its start is not a valid index, and if it matches the first message.
+ * Returns the message type, and the position at which the message starts in the payload. Some JavaScript clients, such
+ * as kafkajs, write the first message without indexes. Such a payload is accepted if its start is not a valid index,
+ * and if it matches the first message.
  */
 function findPayloadType(file: ProtoFile, bytes: Buffer): ReturnType<typeof readMessageType> {
   try {
@@ -181,7 +182,7 @@ function findInvalidNode(type: protobuf.Type, node: JsonNode): JsonNode {
     : item.node
 }
 
-/** The values of a field, each with a document that contains only this value. */
+/** Splits a map or repeated field into its items. `alone` is the field's value with only that item. */
 function itemsOf(
   field: protobuf.Field,
   value: JsonNode,

@@ -7,9 +7,9 @@ export function protobufTextSchema(type: protobuf.Type): TextSchema {
   return { ...describeMessage(type, definitions), definitions }
 }
 
-const WHOLE_NUMBER: TextSchema = { type: ['string', 'integer'], examples: ['0'] }
+const INT64_SCHEMA: TextSchema = { type: ['string', 'integer'], examples: ['0'] }
 
-/** Messages with their own JSON format. */
+/** The well-known types, which have special JSON formats. */
 const WELL_KNOWN: Readonly<Record<string, TextSchema>> = {
   Timestamp: {
     type: 'string',
@@ -29,8 +29,8 @@ const WELL_KNOWN: Readonly<Record<string, TextSchema>> = {
   BytesValue: { type: ['string', 'null'], description: 'base64' },
   Int32Value: { type: ['integer', 'null'] },
   UInt32Value: { type: ['integer', 'null'] },
-  Int64Value: WHOLE_NUMBER,
-  UInt64Value: WHOLE_NUMBER,
+  Int64Value: INT64_SCHEMA,
+  UInt64Value: INT64_SCHEMA,
   FloatValue: { type: ['number', 'null'] },
   DoubleValue: { type: ['number', 'null'] },
 }
@@ -39,7 +39,7 @@ function describeMessage(type: protobuf.Type, definitions: Record<string, TextSc
   const { fullName } = type
   if (fullName.startsWith('.google.protobuf.')) return WELL_KNOWN[type.name] ?? { type: 'object' }
   if (!Object.hasOwn(definitions, fullName)) {
-    definitions[fullName] = {} // a message can contain itself
+    definitions[fullName] = {} // a placeholder that stops the recursion if the message contains itself
     definitions[fullName] = {
       type: 'object',
       properties: Object.fromEntries(
@@ -80,6 +80,6 @@ function describeType(
   if (type === 'bool') return { type: 'boolean' }
   if (type === 'string') return { type: 'string' }
   if (type === 'bytes') return { type: 'string', description: 'base64' }
-  if (type.endsWith('64')) return { ...WHOLE_NUMBER, description: type }
+  if (type.endsWith('64')) return { ...INT64_SCHEMA, description: type }
   return { type: type === 'float' || type === 'double' ? 'number' : 'integer', description: type }
 }

@@ -29,7 +29,7 @@ export function findReadProblems(reader: AvroType, writer: AvroType): readonly I
 class Comparison {
   /** The reader and writer type pairs that are being compared. Prevents endless recursion in recursive types. */
   readonly #pairsInProgress = new Map<AvroType, Set<AvroType>>()
-  /** Pairs without differences. A type that occurs many times is compared once. */
+  /** Cache of compatible pairs, so that a type that occurs many times is compared only once. */
   readonly #compatible = new Map<AvroType, Set<AvroType>>()
 
   compare(reader: AvroType, writer: AvroType, path: string): readonly Incompatibility[] {
@@ -79,12 +79,12 @@ class Comparison {
 
   #compareFields(reader: RecordType, writer: RecordType, path: string): readonly Incompatibility[] {
     return reader.fields.flatMap((field, index): readonly Incompatibility[] => {
-      const place = `${path}/fields/${index}`
+      const fieldPath = `${path}/fields/${index}`
       const writerField = findWriterField(writer, field)
-      if (writerField !== undefined) return this.compare(field.type, writerField.type, `${place}/type`)
+      if (writerField !== undefined) return this.compare(field.type, writerField.type, `${fieldPath}/type`)
       if (field.defaultValue !== undefined) return []
       const message = `The field ${field.name} has no default, and the data does not contain it.`
-      return [{ type: 'READER_FIELD_MISSING_DEFAULT_VALUE', path: place, message }]
+      return [{ type: 'READER_FIELD_MISSING_DEFAULT_VALUE', path: fieldPath, message }]
     })
   }
 }
@@ -114,7 +114,7 @@ function compareSizes(reader: FixedType, writer: FixedType, path: string): reado
 function compareSymbols(reader: EnumType, writer: EnumType, path: string): readonly Incompatibility[] {
   const missing = writer.symbols.filter((symbol) => !reader.symbols.includes(symbol))
   if (missing.length === 0 || reader.defaultSymbol !== null) return []
-  const message = `The enum ${reader.fullName} has no ${missing.join(', ')} and no default.`
+  const message = `The enum ${reader.fullName} lacks the symbols ${missing.join(', ')} and has no default.`
   return [{ type: 'MISSING_ENUM_SYMBOLS', path: `${path}/symbols`, message }]
 }
 

@@ -8,7 +8,7 @@ import { avroFormat } from './avro-format.ts'
 const parse = (schema: JsonValue, references: readonly ReferencedSchema[] = []) =>
   avroFormat.parse(JSON.stringify(schema), references)
 
-/** The kinds of differences for backward and forward compatibility. */
+/** Returns the incompatibility types as `backward | forward`, with `ok` for a compatible direction. */
 function verdict(old: JsonValue, next: JsonValue): string {
   const [before, after] = [parse(old), parse(next)]
   const kinds = (from: typeof before, to: typeof before) =>
@@ -80,9 +80,14 @@ const OTHER_PAIRS: readonly Pair[] = [
     'double',
     'TYPE_MISMATCH | MISSING_UNION_BRANCH',
   ],
-  ['a field without a default needs data', record([]), record([field('int')]), ADDED],
-  ['a field with a default needs no data', record([]), record([field('int', { default: 0 })]), 'ok | ok'],
-  ['null is a default', record([]), record([field(['null', 'int'], { default: null })]), 'ok | ok'],
+  ['a field without a default must be in the data', record([]), record([field('int')]), ADDED],
+  [
+    'a field with a default can be missing from the data',
+    record([]),
+    record([field('int', { default: 0 })]),
+    'ok | ok',
+  ],
+  ['null is a valid default', record([]), record([field(['null', 'int'], { default: null })]), 'ok | ok'],
   ['a nullable field needs a default, too', record([]), record([field(['null', 'int'])]), ADDED],
   ['the reader ignores unknown fields', record([field('int')]), record([]), REMOVED],
   [
@@ -92,7 +97,7 @@ const OTHER_PAIRS: readonly Pair[] = [
     `ok | READER_FIELD_MISSING_DEFAULT_VALUE`,
   ],
   [
-    'a renamed field is another field',
+    'a field renamed without an alias counts as a new field',
     record([field('int')]),
     record([{ name: 'g', type: 'int' }]),
     'READER_FIELD_MISSING_DEFAULT_VALUE | READER_FIELD_MISSING_DEFAULT_VALUE',

@@ -1,4 +1,4 @@
-/** Finds the names in the text of a valid Avro schema. */
+/** Finds the type names and field names in a valid Avro schema, with their positions in the text. */
 import { type JsonNode, memberOf } from '../../../serde/json-node.ts'
 
 /** The definition of a named type, a field of a record, or a reference to a type. */

@@ -38,7 +38,8 @@ export function compareArrays(context: RuleContext, pair: ArrayPair): void {
   const { pointer } = next
   if (after.items !== null) {
     if (before.items !== null) context.include(before.items, after.items)
-    else context.report('SCHEMA_ADDED', after.items.pointer, 'The schema of the items is new.')
+    else
+      context.report('SCHEMA_ADDED', after.items.pointer, 'The new schema adds a schema for the array items.')
   }
   comparePrefixItems(context, pair)
   compareAdditional(context, ADDITIONAL, {
@@ -55,7 +56,11 @@ export function compareArrays(context: RuleContext, pair: ArrayPair): void {
   compareLimit(context, MAX_CONTAINS, { previous: before.maxContains, next: after.maxContains, pointer })
   compareLimit(context, MIN_CONTAINS, { previous: before.minContains, next: after.minContains, pointer })
   if (next.keywords.uniqueItems === true && previous.keywords.uniqueItems !== true) {
-    context.report('UNIQUE_ITEMS_ADDED', pointerTo(pointer, 'uniqueItems'), 'The items need to be unique.')
+    context.report(
+      'UNIQUE_ITEMS_ADDED',
+      pointerTo(pointer, 'uniqueItems'),
+      'The new schema requires unique items.',
+    )
   }
 }
 

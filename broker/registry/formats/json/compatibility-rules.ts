@@ -5,7 +5,7 @@ import type { SchemaNode } from './schema-node.ts'
 export interface RuleContext {
   /** Reports a reason why data written with the previous schema does not match the next schema. */
   report(type: IncompatibilityType, pointer: string, message: string): void
-  /** Adds the incompatibilities of two subschemas. */
+  /** Compares two subschemas, and includes their incompatibilities in the result. */
   include(previous: SchemaNode, next: SchemaNode): void
   /** True when `next` accepts the data of `previous`. */
   accepts(previous: SchemaNode, next: SchemaNode): boolean

@@ -30,12 +30,15 @@ export class CompatibilityVerdicts {
   #pairCount = 0
   /** Pairs that the rules have not compared yet. */
   readonly #uncomparedPairs: SchemaPair[] = []
-  /** Pairs with a dependency that is no longer compatible. They wait until all pairs in `#readyPairs` have a verdict. */
+  /**
+   * Pairs to compare again, because a pair that they depend on became incompatible. They form the next batch of
+   * `#readyPairs`.
+   */
   #outdatedPairs: SchemaPair[] = []
   #readyPairs: SchemaPair[] = []
   readonly #representatives = new Map<SchemaNode, SchemaNode>()
   readonly #unions = new Map<string, SchemaNode>()
-  readonly #numbers = new Map<SchemaNode, number>()
+  readonly #nodeIds = new Map<SchemaNode, number>()
 
   constructor(rules: CompatibilityRules) {
     this.#rules = rules
@@ -66,7 +69,7 @@ export class CompatibilityVerdicts {
     return pair
   }
 
-  /** Applies the rules with the verdicts so far. */
+  /** Runs the rules on one pair, using the current verdicts for its subschemas. */
   #isAccepted(pair: SchemaPair): boolean {
     let isAccepted = true
     const accepts = (previous: SchemaNode, next: SchemaNode): boolean => {
@@ -126,16 +129,16 @@ export class CompatibilityVerdicts {
     const cachedNode = this.#representatives.get(target)
     if (cachedNode !== undefined) return cachedNode
     const { criterion, members } = target.shape
-    const key = `${criterion} ${members.map((member) => this.#numberOf(targetOf(member))).join()}`
+    const key = `${criterion} ${members.map((member) => this.#nodeIdOf(targetOf(member))).join()}`
     const representative = this.#unions.get(key) ?? target
     this.#unions.set(key, representative)
     this.#representatives.set(target, representative)
     return representative
   }
 
-  #numberOf(node: SchemaNode): number {
-    const number = this.#numbers.get(node) ?? this.#numbers.size
-    this.#numbers.set(node, number)
+  #nodeIdOf(node: SchemaNode): number {
+    const number = this.#nodeIds.get(node) ?? this.#nodeIds.size
+    this.#nodeIds.set(node, number)
     return number
   }
 }

@@ -8,7 +8,7 @@ export function isJsonNumber(value: JsonValue | undefined): value is string | nu
   return typeof value === 'number' || (value !== undefined && isExactNumber(value))
 }
 
-/** Returns the digits of a number. */
+/** Returns a number as text, without rounding. */
 export function numberText(value: string | number): string {
   return typeof value === 'number' ? String(value) : value.slice(1)
 }

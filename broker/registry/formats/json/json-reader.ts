@@ -1,6 +1,6 @@
 /**
- * Reads keywords whose values can have a wrong type. This is possible in referenced schemas, because only the
- * main schema is checked against its meta-schema.
+ * Accessors that tolerate keyword values of the wrong type. Referenced schemas can contain such values, because only
+ * the main schema is validated against its meta-schema.
  */
 import type { JsonValue } from '../../../serde/exact-json.ts'
 

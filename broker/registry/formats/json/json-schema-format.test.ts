@@ -38,7 +38,7 @@ describe('an invalid JSON Schema', () => {
   it.each([
     ['no JSON', '{"type":', 'not valid JSON'],
     ['an empty text', '', 'not valid JSON'],
-    ['a text instead of a schema', '"string"', 'The schema must be object or boolean'],
+    ['a string instead of a schema', '"string"', 'The schema must be object or boolean'],
     ['an array', '[]', 'The schema must be object or boolean'],
     [
       'an unknown type',
@@ -53,7 +53,7 @@ describe('an invalid JSON Schema', () => {
       '/properties/a has an invalid regular expression: (a',
     ],
     [
-      'an invalid pattern of names',
+      'an invalid pattern in patternProperties',
       '{"patternProperties":{"[":{}}}',
       'The schema has an invalid regular expression: [',
     ],
@@ -77,11 +77,15 @@ describe('an invalid JSON Schema', () => {
       '/exclusiveMaximum must be number',
     ],
     [
-      'a type of draft 2019-09',
+      'an invalid type in draft 2019-09',
       `{"$schema":"https://json-schema.org/draft/2019-09/schema","type":1}`,
       '/type',
     ],
-    ['a type of draft 2020-12', `{"$schema":"${DRAFT_2020}","$defs":{"a":{"type":1}}}`, '/$defs/a/type'],
+    [
+      'an invalid type in draft 2020-12',
+      `{"$schema":"${DRAFT_2020}","$defs":{"a":{"type":1}}}`,
+      '/$defs/a/type',
+    ],
   ])('is rejected with the location and the problem: %s', (_problem, text, message) => {
     const parseText = () => jsonSchemaFormat.parse(text, [])
     expect(parseText).toThrow(InvalidSchemaError)
@@ -90,7 +94,7 @@ describe('an invalid JSON Schema', () => {
 })
 
 describe('a JSON Schema of draft 4', () => {
-  it('can have boolean limits', () => {
+  it('can use a boolean exclusiveMaximum', () => {
     const draft4 = { $schema: 'http://json-schema.org/draft-04/schema#', maximum: 1, exclusiveMaximum: true }
     expect(() => parse(draft4)).not.toThrow()
   })
@@ -178,7 +182,7 @@ describe('an incompatibility of JSON Schemas', () => {
     ])
   })
 
-  it('compares integers that JavaScript rounds', () => {
+  it('is found between integers above Number.MAX_SAFE_INTEGER', () => {
     const schema = (maximum: string) => jsonSchemaFormat.parse(`{"type":"integer","maximum":${maximum}}`, [])
     const [larger, smaller] = [schema('9223372036854775807'), schema('9223372036854775806')]
     expect(jsonSchemaFormat.findIncompatibilities(smaller, larger)).toEqual([])

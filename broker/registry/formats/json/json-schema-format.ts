@@ -13,7 +13,7 @@ export interface ParsedJsonSchema extends ParsedSchema {
   readonly root: SchemaNode
 }
 
-/** Maximum number of nested objects and arrays. This limits the recursion depth. */
+/** Maximum nesting depth of objects and arrays. It prevents a stack overflow. */
 const MAX_NESTING = 200
 
 export const jsonSchemaFormat: SchemaFormat<ParsedJsonSchema> = {

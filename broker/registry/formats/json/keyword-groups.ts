@@ -19,15 +19,17 @@ const OBJECT = [
 const NUMBER = ['minimum', 'maximum', 'exclusiveMinimum', 'exclusiveMaximum', 'multipleOf']
 const STRING = ['minLength', 'maxLength', 'pattern']
 
-/** As in Confluent's registry, `format` makes a schema a string before draft 2019-09, even with `"type": "integer"`. */
-const LEGACY_GROUPS: KeywordGroups = {
+/**
+ * As in Confluent's registry, `format` counts as a string keyword before draft 2019-09, even with `"type": "integer"`.
+ */
+const GROUPS_BEFORE_2019: KeywordGroups = {
   array: ARRAY,
   object: [...OBJECT, 'propertyNames', 'dependencies'],
   number: NUMBER,
   string: [...STRING, 'format'],
 }
 
-const MODERN_GROUPS: KeywordGroups = {
+const GROUPS_SINCE_2019: KeywordGroups = {
   array: [...ARRAY, 'prefixItems', 'minContains', 'maxContains', 'unevaluatedItems'],
   object: [...OBJECT, 'propertyNames', 'dependentRequired', 'dependentSchemas', 'unevaluatedProperties'],
   number: NUMBER,
@@ -72,5 +74,5 @@ export function keywordsOfGroup(schema: JsonObject, group: KeywordGroup, draft: 
 }
 
 function groupsOf(draft: SchemaDraft): KeywordGroups {
-  return isModernDraft(draft) ? MODERN_GROUPS : LEGACY_GROUPS
+  return isModernDraft(draft) ? GROUPS_SINCE_2019 : GROUPS_BEFORE_2019
 }

@@ -29,7 +29,10 @@ function referenceCycle(count: number, last: object) {
   return { $ref: '#/definitions/d0', definitions }
 }
 
-/** Types that have unions of all types, as in generated schemas. The first one has an identifier with the type `id`. */
+/**
+ * Definitions that each contain a union of all definitions, as generated schemas do. `id` is the schema of the first
+ * definition's `id` property.
+ */
 function recursiveUnions(count: number, id: object) {
   const anyType = {
     oneOf: Array.from({ length: count }, (_, index) => ({ $ref: `#/definitions/t${index}` })),

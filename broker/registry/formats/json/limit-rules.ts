@@ -20,7 +20,7 @@ export const STRING_LIMITS: readonly LimitRule[] = [
   { keyword: 'minLength', isMaximum: false, added: 'MIN_LENGTH_ADDED', tightened: 'MIN_LENGTH_INCREASED' },
 ]
 
-/** As in Confluent's registry, the exclusive limits of draft 4 have no effect: they are booleans. */
+/** As in Confluent's registry, the boolean `exclusiveMinimum` and `exclusiveMaximum` of draft 4 are ignored. */
 export const NUMBER_LIMITS: readonly LimitRule[] = [
   { keyword: 'maximum', isMaximum: true, added: 'MAXIMUM_ADDED', tightened: 'MAXIMUM_DECREASED' },
   { keyword: 'minimum', isMaximum: false, added: 'MINIMUM_ADDED', tightened: 'MINIMUM_INCREASED' },

@@ -6,7 +6,10 @@ export function isValidPattern(pattern: string): boolean {
   return compileJavaScript(pattern) !== null || compileRe2(pattern) !== null
 }
 
-/** Returns a function that tests names. RE2 takes linear time, but has no look-arounds and no back-references. */
+/**
+ * Returns a function that tests property names. Prefers RE2, which runs in linear time. Falls back to RegExp for
+ * look-arounds and back-references.
+ */
 export function compilePattern(pattern: string): (name: string) => boolean {
   const re2 = compileRe2(pattern)
   if (re2 !== null) return (name) => re2.matcher(name).find()
@@ -22,7 +25,7 @@ function compileRe2(pattern: string): RE2JS | null {
   }
 }
 
-/** The flag `u` supports Unicode classes, but rejects needless backslashes. */
+/** Tries the `u` flag first, for Unicode classes. Retries without it, because it rejects unnecessary escapes. */
 function compileJavaScript(pattern: string): RegExp | null {
   for (const flags of ['u', '']) {
     try {

@@ -49,8 +49,7 @@ export class SchemaDocuments {
 
   /** Returns the schema to which `reference` refers. @throws InvalidSchemaError. */
   resolve(reference: string, from: SchemaLocation): SchemaLocation {
-    const target =
-      this.#resolvePointer(reference, from) ?? this.#findIdentified(absoluteUri(reference, from.base))
+    const target = this.#resolvePointer(reference, from) ?? this.#findByUri(absoluteUri(reference, from.base))
     if (target === undefined || !(isJsonObject(target.json) || typeof target.json === 'boolean')) {
       const pointer = from.pointer || 'The schema'
       throw new InvalidSchemaError(
@@ -68,8 +67,9 @@ export class SchemaDocuments {
       const start = this.#findDocument(uri, from)
       return start && locate(start, keys)
     }
-    const start = this.#findIdentified(from.base)
-    // Some generators write an `$id` into every schema, although their pointers start at the root of the document.
+    const start = this.#findByUri(from.base)
+    // Fall back to the document root: some generators give every subschema an `$id`, but still write pointers relative
+    // to the root.
     return (start && locate(start, keys)) ?? locate(locationOf(from.document), keys)
   }
 
@@ -77,7 +77,7 @@ export class SchemaDocuments {
     const namedDocument = this.#documentByName.get(uri)
     if (namedDocument !== undefined) return locationOf(namedDocument)
     const absolute = absoluteUri(uri, from.base)
-    const identifiedSchema = this.#findIdentified(absolute)
+    const identifiedSchema = this.#findByUri(absolute)
     const metaSchema = identifiedSchema === undefined ? metaSchemaOf(absolute) : undefined
     if (metaSchema === undefined) return identifiedSchema
     // A meta-schema is a JSON document.
@@ -85,7 +85,7 @@ export class SchemaDocuments {
     return locationOf(this.#open({ json, draft: draftOf(json), pointerPrefix: `${uri}#`, base: absolute }))
   }
 
-  #findIdentified(uri: string): SchemaLocation | undefined {
+  #findByUri(uri: string): SchemaLocation | undefined {
     const identifiedSchema = this.#locationByUri.get(uri)
     if (identifiedSchema !== undefined) return identifiedSchema
     for (const document of this.#unscannedDocuments.splice(0)) this.#registerIdentifiers(document)

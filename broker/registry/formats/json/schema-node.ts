@@ -31,7 +31,8 @@ export interface CombinedShape {
   readonly criterion: CombinedCriterion
   readonly members: readonly SchemaNode[]
   /**
-   * True if this node combines the parts of one schema (draft 2019-09 or later). Unions flatten it into these parts.
+   * True for an implicit `allOf` that the loader created from the keywords of one schema (draft 2019-09 or later). An
+   * enclosing union replaces it with its members.
    */
   readonly isUnwrapped?: boolean
 }

@@ -1,6 +1,6 @@
 /**
- * The compatibility rules of Confluent's registry (`SchemaDiff`). Like Confluent's registry, they
- * ignore `format`, `contains`, `propertyNames`, `if`, and changed schemas in `patternProperties`.
+ * The compatibility rules of Confluent's registry (`SchemaDiff`). As in Confluent's registry, they ignore `format`,
+ * `contains`, `propertyNames`, `if`, and changed schemas in `patternProperties`.
  *
  * Unlike Confluent's registry, they follow references to references, and compare numbers exactly.
  */
@@ -41,7 +41,7 @@ export function compareSchemas(context: RuleContext, previous: SchemaNode, next:
 }
 
 /** Differences that the LENIENT policy accepts. */
-const LENIENT: ReadonlySet<IncompatibilityType> = new Set<IncompatibilityType>([
+const ACCEPTED_IF_LENIENT: ReadonlySet<IncompatibilityType> = new Set<IncompatibilityType>([
   'ADDITIONAL_PROPERTIES_REMOVED',
   'ADDITIONAL_PROPERTIES_NARROWED',
   'OPTIONAL_PROPERTY_ADDED_TO_OPEN_CONTENT_MODEL',
@@ -53,7 +53,7 @@ const LENIENT: ReadonlySet<IncompatibilityType> = new Set<IncompatibilityType>([
 /** Compares two schemas with the LENIENT policy. */
 export function compareLeniently(context: RuleContext, previous: SchemaNode, next: SchemaNode): void {
   const report: RuleContext['report'] = (type, pointer, message) => {
-    if (!LENIENT.has(type)) context.report(type, pointer, message)
+    if (!ACCEPTED_IF_LENIENT.has(type)) context.report(type, pointer, message)
   }
   compareSchemas({ ...context, report }, previous, next)
 }
@@ -66,7 +66,7 @@ function compareKinds(context: RuleContext, previous: SchemaNode, next: SchemaNo
   context.report('TYPE_CHANGED', next.pointer, `The type changes ${change}.`)
 }
 
-/** True if only one of the schemas is a union, and one compatible member of this union is enough. */
+/** True if exactly one of the schemas is a union, and one of its `candidates` is compatible with the other schema. */
 function isMemberCompatible(context: RuleContext, previous: SchemaNode, next: SchemaNode): boolean {
   const [before, after] = [previous.shape, next.shape]
   if (before.kind !== 'combined' && after.kind === 'combined') {
@@ -79,8 +79,8 @@ function isMemberCompatible(context: RuleContext, previous: SchemaNode, next: Sc
 }
 
 /**
- * Returns the members of a union if one compatible member is enough: if the union has one of these criteria,
- * or only one member. Otherwise, returns an empty list.
+ * Returns the members of a union that uses one of `criteria` or has only one member. For such a union, a single
+ * compatible member is enough. Returns an empty list for other unions.
  */
 function candidates(
   shape: CombinedShape,

@@ -27,7 +27,7 @@ export function arrayShape(keywords: JsonObject, reader: SubschemaReader): Array
   const hasContains = !reader.isModern || keywords.contains !== undefined
   const common = {
     kind: 'array',
-    // The default of `minContains` is a limit only since draft 2019-09.
+    // Since draft 2019-09, `minContains` defaults to 1.
     minContains: hasContains ? (minContains ?? (reader.isModern ? 1 : undefined)) : undefined,
     maxContains: hasContains ? maxContains : undefined,
     unevaluatedItems: reader.isModern ? reader.schema('unevaluatedItems') : null,

@@ -44,7 +44,7 @@ export function isFileDescriptor(text: string): boolean {
 export function descriptorToText(base64: string): string {
   let file: IFileDescriptorProto
   try {
-    // The decoded message has the type that decoded it.
+    // The cast is safe: `decode` returns a FileDescriptorProto.
     file = descriptor.FileDescriptorProto.decode(Buffer.from(base64, 'base64')) as IFileDescriptorProto
   } catch (error) {
     throw new InvalidSchemaError('The schema is neither a .proto file nor a serialized descriptor.', {
@@ -120,12 +120,14 @@ class ProtoWriter {
         ? `${label}${typeName(field)}`
         : `map<${typeName(key)}, ${typeName(value)}>`
     const isText = [9, 12].includes(Number(field.type))
-    const initial = defaultValue ? ` [default = ${isText ? JSON.stringify(defaultValue) : defaultValue}]` : ''
-    return `${type} ${name} = ${number}${initial};`
+    const defaultOption = defaultValue
+      ? ` [default = ${isText ? JSON.stringify(defaultValue) : defaultValue}]`
+      : ''
+    return `${type} ${name} = ${number}${defaultOption};`
   }
 }
 
-/** The parser adds a oneof for each optional field of proto3. */
+/** Ignores the synthetic oneof that the parser adds for each `optional` field in proto3. */
 function isInOneof(field: IFieldDescriptorProto): boolean {
   return Object.hasOwn(field, 'oneofIndex') && !field.proto3Optional
 }
@@ -151,7 +153,7 @@ export function textToDescriptor(text: string, { packageName, isProto2, types }:
   return Buffer.from(descriptor.FileDescriptorProto.encode(file).finish()).toString('base64')
 }
 
-/** The oneofs of optional fields must come after the others. */
+/** Sorts the synthetic oneofs of `optional` fields after the real ones, as descriptors require. */
 function withSortedOneofs(message: IDescriptorProto): IDescriptorProto {
   const fields = message.field ?? []
   const optional = new Set(fields.flatMap((field) => (field.proto3Optional ? [field.oneofIndex] : [])))

@@ -1,7 +1,7 @@
 /**
- * Finds changes of a `.proto` file after which old data is lost or misread. The rules, the kinds and the paths match
- * Confluent's registry, which follow "Updating a Message Type" in the Protocol Buffers documentation. Unlike
- * Confluent's registry, Loupe does not compare messages of the same package in imported files again.
+ * Finds changes to a `.proto` file that make readers lose or misread old data. The rules, incompatibility types and
+ * paths match Confluent's registry, which follows "Updating a Message Type" in the Protocol Buffers documentation.
+ * Unlike Confluent's registry, Loupe does not compare messages of the same package in imported files again.
  */
 import protobuf from 'protobufjs'
 import type { ProtoFile } from '../../../serde/protobuf/parse-protobuf.ts'
@@ -63,11 +63,11 @@ class Comparison {
     )
     return previous.flatMap((type) => {
       if (!(type instanceof protobuf.Type)) return [] // enums can change: unknown numbers are kept
-      const place = `${path}/${type.name}`
+      const childPath = `${path}/${type.name}`
       const after = messages.get(type.name)
       return after === undefined
-        ? [difference('MESSAGE_REMOVED', place, `The message ${type.name} was removed.`)]
-        : this.#compareMessage(type, after, place)
+        ? [difference('MESSAGE_REMOVED', childPath, `The message ${type.name} was removed.`)]
+        : this.#compareMessage(type, after, childPath)
     })
   }
 
@@ -75,8 +75,10 @@ class Comparison {
     const fields = new Map(next.fieldsArray.map((field) => [field.id, field]))
     const removed = previous.fieldsArray.flatMap((field) => {
       const after = fields.get(field.id)
-      const place = `${path}/${field.id}`
-      return after === undefined ? findRemoval(field, fields, place) : this.#compareField(field, after, place)
+      const childPath = `${path}/${field.id}`
+      return after === undefined
+        ? findRemoval(field, fields, childPath)
+        : this.#compareField(field, after, childPath)
     })
     const previousFieldIds = new Set(previous.fieldsArray.map(({ id }) => id))
     const added = next.fieldsArray
@@ -100,7 +102,11 @@ class Comparison {
     const [kind, nextKind] = [kindOf(previous), kindOf(next)]
     if (kind !== nextKind)
       return [
-        difference('FIELD_KIND_CHANGED', path, `Field ${next.name} was a ${kind} and is a ${nextKind}.`),
+        difference(
+          'FIELD_KIND_CHANGED',
+          path,
+          `The field ${next.name} was changed from a ${kind} to a ${nextKind}.`,
+        ),
       ]
     if (kind === 'message') return this.#compareMessageNames(previous, next, path)
     const typeChange = compareEncodings(previous, next, path)
@@ -142,7 +148,7 @@ class Comparison {
       difference(
         'FIELD_NUMERIC_LABEL_CHANGED',
         path,
-        `The number ${next.name} was ${before} and is ${after}.`,
+        `The numeric field ${next.name} was changed from ${before} to ${after}.`,
       ),
     ]
   }
@@ -157,9 +163,10 @@ function findRemoval(
     return [difference('REQUIRED_FIELD_REMOVED', path, `The required field ${field.name} was removed.`)]
   const oneof = oneofOf(field)
   // Removing a whole oneof is like removing an optional field.
-  const hasOthers = oneof !== null && oneof.fieldsArray.some(({ id }) => fields.has(id))
-  const isKept = oneof !== null && [...fields.values()].some((other) => oneofOf(other)?.name === oneof.name)
-  if (!hasOthers && !isKept) return []
+  const hasRemainingFields = oneof !== null && oneof.fieldsArray.some(({ id }) => fields.has(id))
+  const isOneofKept =
+    oneof !== null && [...fields.values()].some((other) => oneofOf(other)?.name === oneof.name)
+  if (!hasRemainingFields && !isOneofKept) return []
   return [
     difference(
       'ONEOF_FIELD_REMOVED',
@@ -187,7 +194,7 @@ function compareOneofs(
       difference(
         type,
         `${path}/${oneof.name}`,
-        `Old data can have several of ${names}; now only one is kept.`,
+        `Old data can set several of the fields ${names}, but the oneof keeps only one.`,
       ),
     ]
   })

@@ -18,7 +18,7 @@ function verdict(old: string, next: string): string {
 type Pair = readonly [rule: string, old: string, next: string, backwardAndForward: string]
 
 /** "Updating a Message Type" in the Protocol Buffers documentation: types with the same encoding. */
-const GROUPS = [
+const ENCODING_GROUPS = [
   ['int32', 'uint32', 'int64', 'uint64', 'bool'],
   ['sint32', 'sint64'],
   ['string', 'bytes'],
@@ -27,13 +27,13 @@ const GROUPS = [
   ['float'],
   ['double'],
 ] as const
-const SCALARS = GROUPS.flat()
+const SCALARS = ENCODING_GROUPS.flat()
 
 const KIND_CHANGED = 'FIELD_SCALAR_KIND_CHANGED | FIELD_SCALAR_KIND_CHANGED'
 
 const TYPE_CHANGES: readonly Pair[] = SCALARS.flatMap((old) =>
   SCALARS.map((next): Pair => {
-    const isSame = GROUPS.some((group) =>
+    const isSame = ENCODING_GROUPS.some((group) =>
       [old, next].every((type) => (group as readonly string[]).includes(type)),
     )
     return [
@@ -76,10 +76,10 @@ const KINDS: readonly Pair[] = SCALARS.flatMap((type): Pair[] => [
     'REQUIRED_FIELD_ADDED | REQUIRED_FIELD_REMOVED',
   ],
   [
-    'a map can change the type of its values like a field',
+    'map values follow the same rules as fields',
     message('map<string, int32> f = 1;'),
     message(`map<string, ${type}> f = 1;`),
-    GROUPS[0].some((other) => other === type) ? 'ok | ok' : KIND_CHANGED,
+    ENCODING_GROUPS[0].some((other) => other === type) ? 'ok | ok' : KIND_CHANGED,
   ],
 ])
 
@@ -100,8 +100,13 @@ const OTHER_PAIRS: readonly Pair[] = [
   ],
   ['messages can be moved', file('message A {} message B {}'), file('message B {} message A {}'), 'ok | ok'],
   ['enums can be removed', file('enum E { Z = 0; }'), file(''), 'ok | ok'],
-  ['constants can be added', file('enum E { Z = 0; }'), file('enum E { Z = 0; Y = 1; }'), 'ok | ok'],
-  ['an enum is a number', message('E f = 1; enum E { Z = 0; }'), message('int32 f = 1;'), 'ok | ok'],
+  ['enum values can be added', file('enum E { Z = 0; }'), file('enum E { Z = 0; Y = 1; }'), 'ok | ok'],
+  [
+    'an enum is compatible with int32',
+    message('E f = 1; enum E { Z = 0; }'),
+    message('int32 f = 1;'),
+    'ok | ok',
+  ],
   ['an enum is not a string', message('E f = 1; enum E { Z = 0; }'), message('string f = 1;'), KIND_CHANGED],
   [
     'the name of a message type must not change',

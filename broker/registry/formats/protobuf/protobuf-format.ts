@@ -37,7 +37,7 @@ export const protobufFormat: SchemaFormat<ProtobufSchema> = {
 
 const MAX_FIELD_NUMBER = 2 ** 29 - 1
 
-/** protobufjs accepts numbers that other parsers reject. */
+/** Rejects field numbers that are out of range, because protobufjs accepts them. */
 function checkFieldNumbers({ types }: ProtoFile): void {
   for (const { name, id } of allMessages(types).flatMap(({ fieldsArray }) => fieldsArray))
     if (id < 1 || id > MAX_FIELD_NUMBER)

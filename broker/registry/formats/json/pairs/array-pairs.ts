@@ -7,8 +7,14 @@ const SHORT_TEXT = { type: 'string', maxLength: 5 }
 
 export const ARRAY_PAIRS: readonly SchemaPairRow[] = [
   ['accepts the same items', list(TEXT), list(TEXT), '', ''],
-  ['rejects a new schema of the items', ANY_LIST, list(TEXT), 'SCHEMA_ADDED', ''],
-  ['rejects an empty schema of the items, although it accepts all', ANY_LIST, list({}), 'SCHEMA_ADDED', ''],
+  ['rejects adding an items schema', ANY_LIST, list(TEXT), 'SCHEMA_ADDED', ''],
+  [
+    'rejects adding an empty items schema, although it allows any value',
+    ANY_LIST,
+    list({}),
+    'SCHEMA_ADDED',
+    '',
+  ],
   ['reports the changed type of the items', list(TEXT), list(NUMBER), 'TYPE_CHANGED', 'TYPE_CHANGED'],
   ['accepts wider items', list(INTEGER), list(NUMBER), '', 'TYPE_NARROWED'],
   ['reports changed items without a type', { items: TEXT }, { items: FLAG }, 'TYPE_CHANGED', 'TYPE_CHANGED'],
@@ -38,7 +44,7 @@ export const ARRAY_PAIRS: readonly SchemaPairRow[] = [
     '',
     'MIN_ITEMS_INCREASED',
   ],
-  ['rejects unique items', ANY_LIST, { type: 'array', uniqueItems: true }, 'UNIQUE_ITEMS_ADDED', ''],
+  ['rejects adding uniqueItems', ANY_LIST, { type: 'array', uniqueItems: true }, 'UNIQUE_ITEMS_ADDED', ''],
   ['accepts uniqueItems false', ANY_LIST, { type: 'array', uniqueItems: false }, '', ''],
   ['ignores the schema of contains', ANY_LIST, { type: 'array', contains: TEXT }, '', ''],
   [
@@ -72,7 +78,13 @@ export const ARRAY_PAIRS: readonly SchemaPairRow[] = [
     '',
   ],
   ['accepts a new item with an empty schema in an open tuple', list([TEXT]), list([TEXT, {}]), '', ''],
-  ['rejects a tuple instead of any items', ANY_LIST, list([TEXT]), 'ITEM_ADDED_TO_OPEN_CONTENT_MODEL', ''],
+  [
+    'rejects a change from an unrestricted array to a tuple',
+    ANY_LIST,
+    list([TEXT]),
+    'ITEM_ADDED_TO_OPEN_CONTENT_MODEL',
+    '',
+  ],
   [
     'accepts a new item in a closed tuple',
     list([TEXT], { additionalItems: false }),
@@ -102,7 +114,7 @@ export const ARRAY_PAIRS: readonly SchemaPairRow[] = [
     '',
   ],
   [
-    'accepts additional items instead of a closed tuple',
+    'accepts allowing additional items in a closed tuple',
     list([TEXT], { additionalItems: false }),
     list([TEXT], { additionalItems: NUMBER }),
     '',
@@ -116,14 +128,14 @@ export const ARRAY_PAIRS: readonly SchemaPairRow[] = [
     'TYPE_NARROWED',
   ],
   [
-    'accepts a new item that additional items cover',
+    'accepts a new item that matches additionalItems',
     list([TEXT], { additionalItems: NUMBER }),
     list([TEXT, NUMBER], { additionalItems: NUMBER }),
     '',
     '',
   ],
   [
-    'rejects a new item that additional items do not cover',
+    'rejects a new item that does not match additionalItems',
     list([TEXT], { additionalItems: NUMBER }),
     list([TEXT, TEXT], { additionalItems: NUMBER }),
     'ITEM_ADDED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL TYPE_CHANGED',

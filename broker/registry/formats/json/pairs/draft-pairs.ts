@@ -56,7 +56,7 @@ export const DRAFT_PAIRS: readonly SchemaPairRow[] = [
     '',
   ],
   [
-    'treats a number with a format as two schemas before draft 2019-09',
+    'rejects adding a format to a number before draft 2019-09',
     { type: 'integer' },
     { type: 'integer', format: 'int64' },
     'TYPE_CHANGED',
@@ -99,7 +99,7 @@ export const DRAFT_PAIRS: readonly SchemaPairRow[] = [
     'PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL',
   ],
   [
-    'accepts other default values since draft 2019-09',
+    'accepts non-null default values since draft 2019-09',
     draft2019(closed({})),
     draft2019(closed({ a: { ...TEXT, default: '' } }, { required: ['a'] })),
     '',
@@ -149,7 +149,7 @@ export const DRAFT_PAIRS: readonly SchemaPairRow[] = [
   ],
 
   [
-    'rejects a new contains, because it needs one item',
+    'rejects adding contains, because it implies minContains 1',
     list({}),
     list({ contains: TEXT }),
     'MIN_CONTAINS_ADDED',
@@ -250,21 +250,21 @@ export const DRAFT_PAIRS: readonly SchemaPairRow[] = [
     'TYPE_CHANGED',
   ],
   [
-    'accepts a new property when no others are evaluated',
+    'accepts a new property if unevaluatedProperties is false',
     draft2020(open({}, { unevaluatedProperties: false })),
     draft2020(open({ a: TEXT }, { unevaluatedProperties: false })),
     '',
     'PROPERTY_REMOVED_FROM_CLOSED_CONTENT_MODEL',
   ],
   [
-    'accepts a new property that unevaluated properties cover',
+    'accepts a new property that matches unevaluatedProperties',
     draft2020(open({}, { unevaluatedProperties: TEXT })),
     draft2020(open({ a: TEXT }, { unevaluatedProperties: TEXT })),
     '',
     '',
   ],
   [
-    'rejects a new property that unevaluated properties do not cover',
+    'rejects a new property that does not match unevaluatedProperties',
     draft2020(open({}, { unevaluatedProperties: TEXT })),
     draft2020(open({ a: NUMBER }, { unevaluatedProperties: TEXT })),
     'PROPERTY_ADDED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL TYPE_CHANGED',
@@ -299,14 +299,14 @@ export const DRAFT_PAIRS: readonly SchemaPairRow[] = [
     'MAX_LENGTH_ADDED',
   ],
   [
-    'accepts a new item that unevaluated items cover',
+    'accepts a new item that matches unevaluatedItems',
     list({ prefixItems: [TEXT], unevaluatedItems: NUMBER }),
     list({ prefixItems: [TEXT, NUMBER], unevaluatedItems: NUMBER }),
     '',
     '',
   ],
   [
-    'rejects a new item that unevaluated items do not cover',
+    'rejects a new item that does not match unevaluatedItems',
     list({ prefixItems: [TEXT], unevaluatedItems: NUMBER }),
     list({ prefixItems: [TEXT, TEXT], unevaluatedItems: NUMBER }),
     'ITEM_ADDED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL TYPE_CHANGED',

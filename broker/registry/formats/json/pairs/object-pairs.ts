@@ -233,7 +233,7 @@ export const OBJECT_PAIRS: readonly SchemaPairRow[] = [
     'TYPE_CHANGED',
   ],
   [
-    'accepts a new property that additional properties cover',
+    'accepts a new property that matches additionalProperties',
     partial({}, TEXT),
     partial({ note: TEXT }, TEXT),
     '',
@@ -282,21 +282,21 @@ export const OBJECT_PAIRS: readonly SchemaPairRow[] = [
     'PROPERTY_REMOVED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL TYPE_CHANGED',
   ],
   [
-    'accepts a removed property that additional properties cover',
+    'accepts a removed property that matches additionalProperties',
     partial({ note: SHORT_TEXT }, TEXT),
     partial({}, TEXT),
     '',
     'MAX_LENGTH_ADDED PROPERTY_ADDED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL',
   ],
   [
-    'rejects a removed property that additional properties do not cover',
+    'rejects a removed property that does not match additionalProperties',
     partial({ count: NUMBER }, TEXT),
     partial({}, TEXT),
     'PROPERTY_REMOVED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL TYPE_CHANGED',
     'PROPERTY_ADDED_NOT_COVERED_BY_PARTIALLY_OPEN_CONTENT_MODEL TYPE_CHANGED',
   ],
   [
-    'accepts an integer among further numbers',
+    'accepts removing an integer property if additionalProperties allows numbers',
     partial({ count: INTEGER }, NUMBER),
     partial({}, NUMBER),
     '',
@@ -390,13 +390,13 @@ export const OBJECT_PAIRS: readonly SchemaPairRow[] = [
     '',
   ],
   [
-    'needs the default value in the new schema',
+    'rejects a property that becomes required and loses its default value',
     open({ id: TEXT_WITH_DEFAULT }),
     open({ id: TEXT }, { required: ['id'] }),
     'REQUIRED_ATTRIBUTE_ADDED',
     '',
   ],
-  ['ignores required names without a property', open({}), open({}, { required: ['id'] }), '', ''],
+  ['ignores required names that are not in properties', open({}), open({}, { required: ['id'] }), '', ''],
   [
     'compares required properties in closed models',
     closed({ id: TEXT }, { required: ['id'] }),
@@ -447,7 +447,7 @@ export const OBJECT_PAIRS: readonly SchemaPairRow[] = [
     '',
     'MIN_PROPERTIES_INCREASED',
   ],
-  ['ignores the names of properties', open({}), open({}, { propertyNames: { pattern: '^[a-z]+$' } }), '', ''],
+  ['ignores propertyNames', open({}), open({}, { propertyNames: { pattern: '^[a-z]+$' } }), '', ''],
 
   [
     'rejects a new dependency',
@@ -457,21 +457,21 @@ export const OBJECT_PAIRS: readonly SchemaPairRow[] = [
     '',
   ],
   [
-    'accepts only fewer dependent names',
+    'accepts removing a dependent property, but not adding one',
     open({}, { dependencies: { card: ['cvc', 'name'] } }),
     open({}, { dependencies: { card: ['cvc'] } }),
     '',
     'DEPENDENCY_ARRAY_EXTENDED',
   ],
   [
-    'rejects other dependent names',
+    'rejects replacing a dependent property',
     open({}, { dependencies: { card: ['cvc'] } }),
     open({}, { dependencies: { card: ['name'] } }),
     'DEPENDENCY_ARRAY_CHANGED',
     'DEPENDENCY_ARRAY_CHANGED',
   ],
   [
-    'accepts another order of dependent names',
+    'accepts reordered dependent properties',
     open({}, { dependencies: { card: ['cvc', 'name'] } }),
     open({}, { dependencies: { card: ['name', 'cvc'] } }),
     '',
@@ -493,7 +493,7 @@ export const OBJECT_PAIRS: readonly SchemaPairRow[] = [
     '',
   ],
   [
-    'rejects a dependent schema instead of names',
+    'rejects a change from a property dependency to a schema dependency',
     open({}, { dependencies: { card: ['cvc'] } }),
     open({}, { dependencies: { card: { required: ['cvc'] } } }),
     'DEPENDENCY_SCHEMA_ADDED',

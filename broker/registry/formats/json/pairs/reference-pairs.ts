@@ -34,7 +34,7 @@ export const REFERENCE_PAIRS: readonly SchemaPairRow[] = [
     'TYPE_CHANGED',
     'TYPE_CHANGED',
   ],
-  ['accepts a definition instead of the schema', open({ a: TEXT }), objectWithRef(TEXT), '', ''],
+  ['accepts moving an inline schema to a definition', open({ a: TEXT }), objectWithRef(TEXT), '', ''],
   [
     'rejects a definition with another type',
     open({ a: NUMBER }),
@@ -78,7 +78,7 @@ export const REFERENCE_PAIRS: readonly SchemaPairRow[] = [
     '',
   ],
   [
-    'finds $defs in definitions',
+    'resolves #/$defs/ pointers against definitions too',
     open({ a: TEXT }),
     open({ a: { $ref: '#/$defs/a' } }, { definitions: { a: NUMBER } }),
     'TYPE_CHANGED',
@@ -181,7 +181,7 @@ export const REFERENCE_PAIRS: readonly SchemaPairRow[] = [
     '',
     '',
   ],
-  ['accepts the same definitions that refer to each other', chain(TEXT), chain(TEXT), '', ''],
+  ['accepts unchanged, mutually recursive definitions', chain(TEXT), chain(TEXT), '', ''],
   [
     'reports a change in definitions that refer to each other',
     chain(TEXT),
@@ -204,7 +204,7 @@ export const REFERENCE_PAIRS: readonly SchemaPairRow[] = [
     'COMBINED_TYPE_SUBSCHEMAS_CHANGED',
   ],
   [
-    'compares a recursive schema that forbids itself',
+    'compares a schema that refers to itself inside "not"',
     closed({ a: { not: { $ref: '#' } } }),
     closed({ a: { not: { $ref: '#' } } }, { maxProperties: 1 }),
     'MAX_PROPERTIES_ADDED NOT_TYPE_EXTENDED',
