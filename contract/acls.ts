@@ -106,14 +106,14 @@ export const AccessAnswer = z.object({
   denying: Acl.nullable(),
   /** An ACL that allows the operation, or null. */
   allowing: Acl.nullable(),
-  /** True if any ACL applies to the resource. The operation is then denied by default. */
+  /** True if any ACL applies to the resource. An operation that no ACL allows is then denied. */
   hasAcls: z.boolean(),
   /** `allow.everyone.if.no.acl.found`; null if the cluster does not report it. */
   allowsWithoutAcl: z.boolean().nullable(),
 })
 export type AccessAnswer = z.infer<typeof AccessAnswer>
 
-/** An operation that is allowed, or that an ACL denies. */
+/** The decision for one operation. Operations that are only denied by default have no `Grant`. */
 export const Grant = z.object({
   operation: AclOperation,
   isAllowed: z.boolean(),
@@ -140,7 +140,7 @@ export const MatrixQuestion = z
   )
 export type MatrixQuestion = z.infer<typeof MatrixQuestion>
 
-/** What one principal may do. It has one cell for each requested resource. The cells of a super user are empty. */
+/** What one principal may do. The row has one cell for each requested resource. The cells of a super user are empty. */
 export const MatrixRow = z.object({
   principal: z.string(),
   isSuperUser: z.boolean(),

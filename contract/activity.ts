@@ -1,4 +1,4 @@
-/** The activity log: every change that Loupe made to a cluster, and every ended job. */
+/** The activity log: every change that Loupe made to a cluster, and every job that has ended. */
 import { z } from 'zod'
 import { ClusterChange } from './changes.ts'
 import { stream } from './define.ts'

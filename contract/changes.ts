@@ -79,7 +79,7 @@ export const ClusterChange = z.discriminatedUnion('type', [
     type: z.literal('setPassword'),
     user: UserName,
     mechanism: ScramMechanism,
-    /** The plan and the activity log never contain it. The service keeps a staged password in memory. */
+    /** Never stored in the plan or the activity log. While the change is staged, the service keeps it in memory. */
     password: z.string().min(1).max(1_000).optional(),
   }),
   /** Removes all passwords of a user. */
@@ -87,7 +87,7 @@ export const ClusterChange = z.discriminatedUnion('type', [
 ])
 export type ClusterChange = z.infer<typeof ClusterChange>
 
-/** The effect of a change on the current values of the cluster. */
+/** Describes what a change would do, based on the current state of the cluster. */
 export const ChangePreview = z.object({
   /** Identifies the changed value: a plan has one change for each target. */
   target: z.string(),
@@ -147,7 +147,7 @@ export const changes = {
     errors: ['not-connected', 'timeout', 'broker-error'],
   }),
   apply: mutation({
-    doc: 'Applies changes in the given order, then makes permanent deletions if all other changes succeeded. Returns the results in the requested order and removes applied changes from the plan.',
+    doc: 'Applies changes in the given order. Permanent deletions run last, and only if all other changes succeeded. Returns the results in the requested order and removes applied changes from the plan.',
     input: z.object({
       connectionId: ConnectionId,
       changes: z

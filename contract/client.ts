@@ -46,12 +46,12 @@ export function createClient<C extends Contract>(contract: C, transport: Transpo
     calls.set(id, pending)
     return id
   }
-  const context: CallMachinery = { transport, calls, start, isClosed: () => isClosed }
+  const context: ClientState = { transport, calls, start, isClosed: () => isClosed }
   const client: Record<string, Record<string, unknown>> = {}
   for (const [area, entries] of Object.entries(contract)) {
     const methods: Record<string, unknown> = {}
     for (const [method, entry] of Object.entries(entries)) {
-      methods[method] = callable(context, { area, method, entry })
+      methods[method] = createMethod(context, { area, method, entry })
     }
     client[area] = methods
   }
@@ -63,7 +63,7 @@ export function createClient<C extends Contract>(contract: C, transport: Transpo
   }
 }
 
-interface CallMachinery {
+interface ClientState {
   readonly transport: Transport
   readonly calls: Map<number, PendingCall>
   readonly start: (pending: PendingCall) => number
@@ -76,12 +76,12 @@ interface Target {
   readonly entry: Entry
 }
 
-function callable(machinery: CallMachinery, target: Target): unknown {
+function createMethod(clientState: ClientState, target: Target): unknown {
   return target.entry.kind === 'stream'
     ? (input: unknown, options: { signal?: AbortSignal } = {}) =>
-        openStream(machinery, target, { input, ...options })
+        openStream(clientState, target, { input, ...options })
     : (input: unknown, options: { signal?: AbortSignal } = {}) =>
-        callOnce(machinery, target, { input, ...options })
+        callOnce(clientState, target, { input, ...options })
 }
 
 interface CallArguments {
@@ -89,10 +89,10 @@ interface CallArguments {
   readonly signal?: AbortSignal
 }
 
-function callOnce(machinery: CallMachinery, target: Target, args: CallArguments): Promise<unknown> {
-  const { transport, calls } = machinery
+function callOnce(clientState: ClientState, target: Target, args: CallArguments): Promise<unknown> {
+  const { transport, calls } = clientState
   return new Promise((resolve, reject) => {
-    if (machinery.isClosed()) return reject(disconnectedError())
+    if (clientState.isClosed()) return reject(disconnectedError())
     if (args.signal?.aborted) return reject(cancelledError())
     const onAbort = () => {
       calls.delete(id)
@@ -104,7 +104,7 @@ function callOnce(machinery: CallMachinery, target: Target, args: CallArguments)
       args.signal?.removeEventListener('abort', onAbort)
       action()
     }
-    const id = machinery.start({
+    const id = clientState.start({
       onResult: (output) => settle(() => resolve(output)),
       onItem: () => {},
       onEnd: () => settle(() => resolve(undefined)),
@@ -116,12 +116,12 @@ function callOnce(machinery: CallMachinery, target: Target, args: CallArguments)
 }
 
 async function* openStream(
-  machinery: CallMachinery,
+  clientState: ClientState,
   target: Target,
   args: CallArguments,
 ): AsyncGenerator<unknown> {
-  const { transport, calls } = machinery
-  if (machinery.isClosed()) throw disconnectedError()
+  const { transport, calls } = clientState
+  if (clientState.isClosed()) throw disconnectedError()
   if (args.signal?.aborted) throw cancelledError()
   const credit = (target.entry.kind === 'stream' ? target.entry.maxUnread : undefined) ?? STREAM_CREDIT
   const buffer: unknown[] = []
@@ -129,7 +129,7 @@ async function* openStream(
   let isDone = false
   let wake: () => void = () => {}
   const notify = () => wake()
-  const id = machinery.start({
+  const id = clientState.start({
     onResult: () => {},
     onItem: (item) => {
       buffer.push(item)

@@ -2,7 +2,7 @@
 import { z } from 'zod'
 import { BrokerId, PartitionIndex, TimestampMs } from './values.ts'
 
-/** Maximum number of stored events per cluster. Pages that open later also show them. */
+/** Maximum number of events that are kept per cluster, so that a page can show events from before it opened. */
 export const MAX_KEPT_EVENTS = 2_000
 
 /** A broker on the replica map. */
@@ -20,7 +20,10 @@ export type MapBroker = z.infer<typeof MapBroker>
 /** A partition on the replica map. */
 export const MapPartition = z.object({
   partition: PartitionIndex,
-  /** The leader according to the metadata; -1 without a leader. This broker may have failed a moment ago. */
+  /**
+   * The leader according to the metadata; -1 without a leader. The metadata can still name a broker that has just
+   * failed.
+   */
   leaderId: BrokerId,
   leaderEpoch: z.number().int(),
   /** In assignment order: the preferred leader is first. */
@@ -51,7 +54,7 @@ export const Unavailability = z.object({
 })
 export type Unavailability = z.infer<typeof Unavailability>
 
-/** All replicas of a cluster at the time of a check. */
+/** All replicas of a cluster. Loupe polls the metadata; each poll is called a check. */
 export const ClusterMap = z.object({
   /** Time of the check. */
   atMs: TimestampMs,
@@ -92,7 +95,7 @@ export const ClusterEvent = z.object({
     }),
     /** The previous leader is available again; there was no election. */
     z.object({ kind: z.literal('available'), ...PartitionName, afterMs: z.number() }),
-    /** The new coordinator of a group with members responds, so the members can commit offsets again. */
+    /** The coordinator of a non-empty group has moved. Sent when the new coordinator responds. */
     z.object({ kind: z.literal('coordinator'), groupId: z.string(), from: BrokerId, to: BrokerId }),
     z.object({ kind: z.literal('broker'), brokerId: BrokerId, change: z.enum(['fenced', 'unfenced']) }),
     /** Reported by the supervisor of the local cluster. */
@@ -106,7 +109,7 @@ export const ClusterEvent = z.object({
   ]),
 })
 export type ClusterEvent = z.infer<typeof ClusterEvent>
-/** The change of a `ClusterEvent`. */
+/** What happened in a `ClusterEvent`. */
 export type ClusterChange = ClusterEvent['what']
 
 /** The result of electing preferred leaders. */

@@ -38,9 +38,9 @@ export const BootstrapServers = z
 /** Returns the validation error for a `host:port`, or null. */
 function serverProblem(server: string): string | null {
   const port = BOOTSTRAP_SERVER.exec(server.trim())?.[2]
-  if (port === undefined) return 'Each bootstrap server is host:port, separated by commas.'
+  if (port === undefined) return 'Enter the bootstrap servers as host:port, separated by commas.'
   const isInRange = Number(port) >= 1 && Number(port) <= MAX_PORT
-  return isInRange ? null : `A port is a number from 1 to ${MAX_PORT}, not ${port.slice(0, 20)}.`
+  return isInRange ? null : `The port must be a number from 1 to ${MAX_PORT}, not ${port.slice(0, 20)}.`
 }
 
 /**
@@ -51,7 +51,7 @@ export const RegistryUrl = z
   .string()
   .trim()
   .max(2_048)
-  .regex(/^https?:\/\/[^\s/]+/i, 'The URL of a schema registry starts with http:// or https://.')
+  .regex(/^https?:\/\/[^\s/]+/i, 'The URL of a schema registry must start with http:// or https://.')
 
 /** How a client connects to the brokers, as Kafka's `security.protocol`. */
 export const SecurityProtocol = z.enum(['PLAINTEXT', 'SSL', 'SASL_PLAINTEXT', 'SASL_SSL'])
@@ -83,7 +83,7 @@ export const LOGIN_LABELS: Readonly<
 const MAX_PEM_CHARACTERS = 200_000
 
 /** `host:port`, as in `BootstrapServers`. */
-const ServerAddress = z.string().max(300).regex(BOOTSTRAP_SERVER, 'An address is host:port.')
+const ServerAddress = z.string().max(300).regex(BOOTSTRAP_SERVER, 'Enter the address as host:port.')
 
 /** Maximum number of overrides for advertised addresses. */
 const MAX_ADDRESSES = 1_000
@@ -96,7 +96,10 @@ export const ConnectionSecurity = z.object({
   /** The user name, the client id for OAUTHBEARER, or the access key id for AWS_MSK_IAM. */
   username: z.string().max(1_000),
   /** The URL that issues tokens for OAUTHBEARER. */
-  tokenUrl: z.union([z.literal(''), z.url({ protocol: /^https?$/, error: 'The URL starts with https://.' })]),
+  tokenUrl: z.union([
+    z.literal(''),
+    z.url({ protocol: /^https?$/, error: 'The URL must start with http:// or https://.' }),
+  ]),
   /** Scopes for OAUTHBEARER, separated by spaces. */
   scope: z.string().max(1_000),
   /** SASL extensions for OAUTHBEARER (KIP-342), for example `logicalCluster=lkc-1,identityPoolId=pool-1`. */
@@ -131,7 +134,7 @@ export const ConnectionSecurity = z.object({
         'Enter socks5://host:port, http://host:port or ssh://user@host.',
       ),
   ]),
-  /** The address to use instead of an advertised address, for example behind a tunnel. */
+  /** Maps an advertised address to the address to connect to instead, for example the local end of a tunnel. */
   addresses: z
     .record(ServerAddress, ServerAddress)
     .refine((addresses) => Object.keys(addresses).length <= MAX_ADDRESSES, 'Too many addresses.'),
@@ -169,7 +172,7 @@ export const ConnectionSecrets = z.object({
   sessionToken: Secret,
   trustStorePassword: Secret,
   keyStorePassword: Secret,
-  /** Only if it is not the password of the key store. */
+  /** The password of the private key, if it differs from the key store password. */
   keyPassword: Secret,
   /** The private key and the certificate of the client in PEM format, instead of a key store. */
   clientKey: Secret,
@@ -239,7 +242,7 @@ export const ConnectionState = z.object({
   error: z.string().nullable(),
   /** Start of the current outage. Null when the cluster is reachable, or was never reachable. */
   failingSinceMs: TimestampMs.nullable(),
-  /** Time of the next check while the cluster does not respond. Null otherwise, and after rejected credentials. */
+  /** Time of the next retry. Null if the cluster responds, or if it has rejected the credentials. */
   nextCheckMs: TimestampMs.nullable(),
 })
 export type ConnectionState = z.infer<typeof ConnectionState>
@@ -265,7 +268,7 @@ export const TestStep = z.object({
   durationMs: z.number(),
   /** The result, or the error and a suggestion. */
   detail: z.string(),
-  /** For an advertised address that is not reachable: an address that reaches the same broker. Null otherwise. */
+  /** If the advertised address is unreachable, another address that reaches the same broker. Null otherwise. */
   suggestedAddress: z.string().nullable().default(null),
 })
 export type TestStep = z.infer<typeof TestStep>
@@ -289,7 +292,7 @@ export const ImportedConnection = z.object({
   /** The name after the import. */
   name: z.string(),
   bootstrapServers: z.string(),
-  /** `renamed`: a connection with the same name has different settings. `skipped`: it has the same settings. */
+  /** If a saved connection has the same name: `skipped` if its settings are the same, `renamed` if they differ. */
   outcome: z.enum(['added', 'renamed', 'skipped']),
 })
 export type ImportedConnection = z.infer<typeof ImportedConnection>
@@ -315,13 +318,13 @@ export const connections = {
     errors: ['not-found', 'invalid-input'],
   }),
   duplicate: mutation({
-    doc: 'Saves a copy of a remote connection and its secrets under a free name.',
+    doc: 'Saves a copy of a remote connection and its secrets under an unused name.',
     input: z.object({ connectionId: ConnectionId }),
     output: ConnectionProfile,
     errors: ['not-found', 'invalid-input'],
   }),
   export: mutation({
-    doc: 'Writes all remote connections to a new file. With a passphrase, the file is encrypted and contains the secrets. An empty folder is the folder for downloads.',
+    doc: 'Writes all remote connections to a new file. With a passphrase, the file is encrypted and contains the secrets. If `folder` is an empty string, uses the download folder.',
     input: z.object({ folder: z.string().max(4_096), passphrase: z.string().max(1_000) }),
     output: z.object({ filePath: z.string() }),
     errors: ['invalid-input'],

@@ -1,6 +1,6 @@
 /**
- * The eight messages between the UI and the back end, and the transport for them. The Electron host and the HTTP host
- * use the same messages; `electron/host/conformance.test.ts` tests both.
+ * The RPC message types between the UI and the back end, and the transport that carries them. The Electron host and the
+ * HTTP host use the same messages; `electron/host/conformance.test.ts` tests both.
  */
 import { z } from 'zod'
 import { WireError } from './errors.ts'
@@ -11,7 +11,7 @@ const CallId = z.number().int().min(0)
 export const ClientMessage = z.discriminatedUnion('type', [
   /** Start a query or mutation. */
   z.object({ type: z.literal('call'), id: CallId, area: z.string(), method: z.string(), input: z.unknown() }),
-  /** Start a stream, with its initial credit. */
+  /** Start a stream. `credit` is the number of items that the service can send before it must wait. */
   z.object({
     type: z.literal('open'),
     id: CallId,

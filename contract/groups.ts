@@ -26,7 +26,7 @@ export const GroupSummary = z.object({
    * Sum of all known lags. Null when the group has no committed offsets, or when a share group has no start offsets.
    */
   lagRecords: z.number().int().nullable(),
-  /** True when the lag of a partition is unknown: the total lag is then at least `lagRecords`. */
+  /** True when the lag of some partitions is unknown. `lagRecords` is then a lower bound. */
   isLagPartial: z.boolean(),
   coordinatorId: BrokerId.nullable(),
   error: z.string().nullable(),
@@ -116,7 +116,7 @@ const OneGroup = { connectionId: ConnectionId, groupId: GroupId }
 /** The `groups` service: consumer groups and share groups. */
 export const groups = {
   list: query({
-    doc: 'The groups of all coordinators, by id. `unreachable` lists brokers whose groups may be missing. They did not respond, or they are down and their partitions of the offsets topic have no new leader.',
+    doc: 'The groups of all coordinators, by id. `unreachable` lists brokers whose groups might be missing: brokers that did not respond, and brokers that are down while their __consumer_offsets partitions have no new leader.',
     input: z.object({ connectionId: ConnectionId }),
     output: z.object({ groups: z.array(GroupListing), unreachable: z.array(BrokerId) }),
     errors: ['not-connected', 'timeout', 'broker-error'],

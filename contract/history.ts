@@ -91,7 +91,7 @@ export const history = {
     }),
     output: z.object({
       points: z.array(GroupPoint),
-      /** Partitions with an unknown lag are missing. */
+      /** The age of the oldest unread record in each partition. Partitions with an unknown lag are omitted. */
       behind: z.array(LagAge.extend({ topic: z.string(), partition: PartitionIndex })),
       /** Null until the group has a sample. */
       figures: GroupFigures.nullable(),
@@ -99,7 +99,7 @@ export const history = {
     errors: ['unsupported'],
   }),
   members: query({
-    doc: 'The members of a group over time, oldest first. If there are more than 1,000 spans, the oldest are missing.',
+    doc: 'The members of a group over time, oldest first. If there are more than 1,000 spans, the oldest are omitted.',
     input: z.object({ connectionId: ConnectionId, groupId: GroupId, fromMs: TimestampMs, toMs: TimestampMs }),
     output: z.array(MemberSpan),
     errors: ['unsupported'],

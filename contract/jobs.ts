@@ -42,7 +42,7 @@ export const jobs = {
     errors: [],
   }),
   cancel: mutation({
-    doc: 'Stops a running job. Its results so far are kept. Has no effect on an ended job.',
+    doc: 'Stops a running job. Its partial results are kept. Has no effect on an ended job.',
     input: z.object({ id: z.string() }),
     output: z.object({}),
     errors: ['not-found'],

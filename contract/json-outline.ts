@@ -35,7 +35,7 @@ const OPEN_ARRAY = 0x5b
 const CLOSE_ARRAY = 0x5d
 const SPACE = 0x20
 
-/** Returns the value of the whole document. */
+/** Returns the span of the top-level value. */
 export function jsonRoot(text: string): JsonSpan {
   const start = skipSpace(text, 0)
   return { type: typeAt(text, start), start, end: endOfValue(text, start) }

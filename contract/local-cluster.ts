@@ -1,6 +1,6 @@
 /**
- * The supervisor of the local cluster: starts and stops nodes and simulates failures. All other services use the Kafka
- * protocol.
+ * The supervisor of the local cluster: starts and stops nodes and simulates failures. This is the only service that
+ * controls nodes directly, instead of through the Kafka protocol.
  */
 import { z } from 'zod'
 import { mutation, query, stream } from './define.ts'
@@ -15,7 +15,7 @@ export const MAX_DISK_LATENCY_MS = 10_000
 /** Maximum duration of a freeze. */
 export const MAX_FREEZE_SECONDS = 600
 
-/** `frozen`: the thread is suspended. Its connections stay open without responses. */
+/** `frozen`: the thread is suspended. Its connections stay open, but it does not respond. */
 export const NodeState = z.enum(['stopped', 'starting', 'running', 'frozen', 'stopping', 'failed'])
 export type NodeState = z.infer<typeof NodeState>
 
@@ -57,8 +57,8 @@ export const LocalNode = z.object({
 })
 export type LocalNode = z.infer<typeof LocalNode>
 
-/** Maximum length of a range in a request for traffic. Older counts are not kept. */
-export const MAX_TRAFFIC_MS = 30 * 60_000
+/** The longest time range that the `traffic` query accepts. Older counts are not kept. */
+export const MAX_TRAFFIC_RANGE_MS = 30 * 60_000
 
 /** State of the demo data generator. */
 export const DemoState = z.object({
@@ -72,7 +72,7 @@ export type DemoState = z.infer<typeof DemoState>
 /** A rolling restart. The next broker restarts only when every partition is in sync. */
 export const RollingRestart = z.object({
   state: z.enum(['running', 'done', 'cancelled', 'failed']),
-  /** The broker that restarts; after the end, the last restarted broker. */
+  /** The broker that is being restarted, or the last one once the rolling restart has ended. */
   nodeId: BrokerId,
   step: z.enum(['waiting', 'restarting']),
   doneCount: z.number().int(),
@@ -128,7 +128,7 @@ export const LocalClusterStatus = z.object({
   /** The current or latest removal of a broker; null before the first. */
   removal: BrokerRemoval.nullable(),
   /** Groups of nodes that cannot reach each other; empty without a simulated network partition. */
-  cutGroups: z.array(z.array(BrokerId)),
+  isolatedNodeGroups: z.array(z.array(BrokerId)),
 })
 export type LocalClusterStatus = z.infer<typeof LocalClusterStatus>
 
@@ -226,7 +226,7 @@ export const localCluster = {
     output: LocalClusterStatus,
     errors: ['cluster-error', 'not-found'],
   }),
-  keepBroker: mutation({
+  cancelBrokerRemoval: mutation({
     doc: 'Cancels the removal of a broker. The broker continues to run. Replicas that have already moved stay on their new brokers.',
     input: z.object({}),
     output: LocalClusterStatus,
@@ -245,13 +245,13 @@ export const localCluster = {
     errors: ['cluster-error', 'not-found'],
   }),
   reset: mutation({
-    doc: 'Stops the cluster, deletes all its data and starts it again. `confirmation` is the cluster id.',
+    doc: 'Stops the cluster, deletes all its data and starts it again. `confirmation` must be the cluster id.',
     input: z.object({ confirmation: z.string() }),
     output: LocalClusterStatus,
     errors: ['cluster-error', 'confirmation-required'],
   }),
   secure: mutation({
-    doc: 'Restarts the cluster with or without TLS, SASL and ACLs, and saves this setting. The data stays.',
+    doc: 'Restarts the cluster with or without TLS, SASL and ACLs, and saves this setting. The data is kept.',
     input: z.object({ isSecured: z.boolean() }),
     output: LocalClusterStatus,
     errors: ['cluster-error'],
@@ -263,7 +263,7 @@ export const localCluster = {
     errors: ['cluster-error'],
   }),
   demo: mutation({
-    doc: 'Turns the demo data on or off. Existing topics and records stay.',
+    doc: 'Turns the demo data on or off. Existing topics and records are kept.',
     input: z.object({ isEnabled: z.boolean() }),
     output: LocalClusterStatus,
     errors: ['cluster-error'],

@@ -9,7 +9,7 @@ import { ConnectionId, GroupId, Int64, Offset, PartitionIndex, RecordTimestamp, 
 /** Maximum number of characters of a key or value in a row of the grid. The full payload is loaded on demand. */
 export const PREVIEW_CHARACTERS = 2_048
 
-/** `get` returns only the beginning of larger values. */
+/** `get` truncates values that are larger than this. */
 export const MAX_WHOLE_VALUE_BYTES = 524_288
 
 /** Size of one part of a large value: small enough that the UI stays responsive. Divisible by 3 for base64. */
@@ -238,8 +238,8 @@ export const ScanInput = z.object({
   /** Maximum number of records over all partitions. Not used for a live tail. */
   limit: z.number().int().min(1).max(MAX_SCAN_RECORDS),
   /**
-   * The approximate number of records to read. The scan starts with the oldest or newest records, see `order`. Larger
-   * partitions get a larger part of this number. Null reads the whole range.
+   * The approximate number of records to read. The scan starts with the oldest or newest records, see `order`. The
+   * limit is divided among the partitions in proportion to their size. Null reads the whole range.
    */
   readLimit: z.number().int().min(1).nullable(),
   filters: z.array(RecordFilter).max(32),
@@ -378,7 +378,7 @@ export type ValuePart = z.infer<typeof ValuePart>
 /** The `messages` service: reading records. */
 export const messages = {
   scan: stream({
-    doc: 'Reads the records of a topic between two positions, until `limit` records match. Records that are written after the start of the scan are not read. Only a live tail reads them, until it is cancelled.',
+    doc: 'Reads the records of a topic between two positions, until `limit` records match. A normal scan ignores records that are written after it starts. A live tail keeps reading new records until it is cancelled.',
     input: ScanInput,
     item: ScanEvent,
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'invalid-input'],

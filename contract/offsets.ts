@@ -1,4 +1,4 @@
-/** Committed offsets of consumer groups: plans, changes, snapshots and undo. */
+/** Previews, applies and undoes offset resets of consumer groups. A plan is the preview of a reset. */
 import { z } from 'zod'
 import { mutation, query, stream } from './define.ts'
 import { RecordFilter, RecordPreview } from './messages.ts'
@@ -10,7 +10,7 @@ export const MAX_RESET_PARTITIONS = 10_000
 /** Maximum number of topics that can be added to a plan. */
 export const MAX_ADDED_TOPICS = 100
 
-/** Maximum number of partitions in one request for offsets over time. */
+/** Maximum number of partitions in one `lanes` query. A lane is the offsets of one partition over time. */
 export const MAX_LANES = 500
 
 /** Maximum number of records in one request to `firstRecords`. */
@@ -157,7 +157,7 @@ export const offsets = {
     input: z.object(PlanInput),
     output: z.object({
       partitions: z.array(PlannedOffset),
-      /** The equivalent Kafka CLI command. Null if they cannot make this change. */
+      /** The equivalent Kafka CLI command. Null if Kafka's tools cannot make this change. */
       command: z.string().nullable(),
       /** The CSV file that the command reads; null if it reads no file. */
       file: z.string().nullable(),
@@ -212,13 +212,13 @@ export const offsets = {
     errors: ['not-connected', 'timeout', 'broker-error', 'read-only', 'confirmation-required'],
   }),
   applyWhenEmpty: mutation({
-    doc: 'Waits until the group has no members, computes the plan again and applies it. Replaces an earlier waiting change of the group. Runs as a job in the host, which the user can cancel.',
+    doc: 'Waits until the group has no members, computes the plan again and applies it. Replaces any reset that is already waiting for this group. Runs as a job in the host, which the user can cancel.',
     input: z.object({ ...PlanInput, reason: Reason, confirmation: Confirmation }),
     output: z.object({}),
     errors: ['not-connected', 'read-only', 'confirmation-required'],
   }),
   waiting: stream({
-    doc: 'The waiting change of a group, or the result of the last change. Sent again after each update.',
+    doc: 'The state of the latest `applyWhenEmpty` call for a group: still waiting, or its result. Sent again after each update.',
     input: z.object(OneGroup),
     item: z.object({
       state: z.enum(['none', 'waiting', 'applied', 'failed', 'stopped']),
@@ -229,7 +229,7 @@ export const offsets = {
     errors: [],
   }),
   stopWaiting: mutation({
-    doc: 'Cancels the waiting change of a group. Has no effect if the change is already applied.',
+    doc: 'Cancels a reset that waits for the group to become empty. Has no effect if the reset is already applied.',
     input: z.object(OneGroup),
     output: z.object({}),
     errors: [],
@@ -261,7 +261,7 @@ export const offsets = {
     output: OffsetsResult,
     errors: ['not-connected', 'timeout', 'not-found', 'broker-error', 'read-only', 'confirmation-required'],
   }),
-  deleteTopic: mutation({
+  deleteTopicOffsets: mutation({
     doc: 'Deletes the committed offsets of a group for one topic. Kafka rejects this while members read the topic.',
     input: z.object({ ...OneGroup, topic: z.string(), confirmation: Confirmation }),
     output: OffsetsResult,

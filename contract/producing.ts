@@ -71,7 +71,10 @@ export const ProducedRecord = z.object({
 })
 export type ProducedRecord = z.infer<typeof ProducedRecord>
 
-/** Runs with more records than this always need a `confirmation`, even on connections without write protection. */
+/**
+ * A run is a job that produces records in bulk. Runs with more records than this always need a `confirmation`, even on
+ * connections without write protection.
+ */
 export const MAX_UNCONFIRMED_RECORDS = 1_000
 
 /** Maximum number of records, records per second and keys of a run. */
@@ -171,7 +174,7 @@ export const producing = {
     errors: [...sendErrors],
   }),
   describeSchema: query({
-    doc: 'Describes the JSON text of a schema for the editor.',
+    doc: 'Returns what the editor needs to help with a value of this schema: a JSON schema and an example.',
     input: z.object({ connectionId: ConnectionId, schema: EncodingSchema }),
     output: z.object({
       /** The messages of a Protobuf schema; empty for other formats. */
@@ -184,7 +187,7 @@ export const producing = {
     errors: ['not-found', 'not-connected', 'timeout', 'broker-error', 'invalid-input', 'unsupported'],
   }),
   checkText: query({
-    doc: 'Encodes a JSON text with a schema, and returns its size or its problem. Nothing is produced.',
+    doc: 'Encodes a JSON text with a schema, and returns the encoded size or the validation error. Nothing is produced.',
     input: z.object({
       connectionId: ConnectionId,
       schema: EncodingSchema,

@@ -3,7 +3,7 @@ import { z } from 'zod'
 /** Maximum number of files in a `ProtoSchema`. */
 export const MAX_PROTO_FILES = 100
 
-/** Maximum length of all files of a `ProtoSchema`. */
+/** Maximum total length of the files in a `ProtoSchema`. */
 export const MAX_PROTO_CHARACTERS = 500_000
 
 /** The schema of Protobuf payloads that do not use a registry: `.proto` files of the user. */

@@ -13,7 +13,7 @@ export const QuotaName = z.enum([
 ])
 export type QuotaName = z.infer<typeof QuotaName>
 
-/** The parts of an entity, as in Kafka. */
+/** Kafka's quota entity types. */
 export const QuotaEntityType = z.enum(['user', 'client-id', 'ip'])
 export type QuotaEntityType = z.infer<typeof QuotaEntityType>
 

@@ -24,8 +24,8 @@ export function recordAsJson({ partition, offset, timestampMs, key, value, heade
 }
 
 /**
- * Returns the record as one line of JSON for a table with one column per field: key, value and the list of headers
- * are strings.
+ * Returns the record as one line of flat JSON, for export to a table. The key, the value and the list of headers are
+ * each encoded as a string.
  */
 export function recordAsColumns({ partition, offset, timestampMs, key, value, headers }: TextRecord): string {
   const column = ({ kind, text }: TextPayload) => (kind === 'null' ? 'null' : JSON.stringify(text))

@@ -6,7 +6,7 @@ import { ConnectionId, GroupId } from './values.ts'
 /** Maximum number of characters of a schema. */
 export const MAX_SCHEMA_CHARACTERS = 2_000_000
 
-/** Maximum number of topics that are searched for the ids of a subject whose name contains no topic. */
+/** If a subject's name contains no topic, Loupe samples up to this many topics for records with its schema ids. */
 export const MAX_SAMPLED_TOPICS = 100
 
 export const SchemaType = z.enum(['AVRO', 'JSON', 'PROTOBUF'])
@@ -40,7 +40,7 @@ export const SchemaReference = z.object({
 })
 export type SchemaReference = z.infer<typeof SchemaReference>
 
-/** The text of a schema, for example a draft. */
+/** The text of a schema: a registered version, or a draft that the user is editing. */
 export const SchemaText = z.object({
   type: SchemaType,
   text: z.string().max(MAX_SCHEMA_CHARACTERS),
@@ -107,7 +107,7 @@ export type TextPosition = z.infer<typeof TextPosition>
 export const TextEdit = z.object({ start: TextPosition, end: TextPosition, text: z.string() })
 export type TextEdit = z.infer<typeof TextEdit>
 
-/** A reason why a draft breaks a compatibility level. */
+/** A reason why a draft violates a compatibility level. */
 export const CompatibilityProblem = z.object({
   /** The registered version that the draft was compared with. */
   version: z.number().int(),
@@ -157,20 +157,22 @@ export const DraftCheck = z.discriminatedUnion('type', [
 ])
 export type DraftCheck = z.infer<typeof DraftCheck>
 
-/** The newest records of the topics of a subject, decoded with a draft. */
+/** The result of decoding the newest records of a subject's topics with a draft schema. */
 export const DraftImpact = z.object({
   topics: z.array(z.string()),
-  readRecords: z.number().int(),
+  readCount: z.number().int(),
   /** Number of records that cannot be read with the draft, and the first error. */
-  failedRecords: z.number().int(),
+  failedCount: z.number().int(),
   failure: z.string().nullable(),
   fields: z.array(
     z.object({
       path: z.string(),
       /**
-       * `lost`: the draft lacks a field that the records contain. `defaulted`: the records lack a field of the draft.
+       * `lost`: the draft lacks a field that the records contain. `defaulted`: the records lack a field of the draft,
+       * so its default is used. `missingWithoutDefault`: the records lack a field that has no default. `misread`: the
+       * draft reads a different value from the one that was written.
        */
-      effect: z.enum(['lost', 'defaulted', 'unfillable', 'misread']),
+      effect: z.enum(['lost', 'defaulted', 'missingWithoutDefault', 'misread']),
       records: z.number().int(),
       /** A value from a record, or the default value; null when there is none. */
       example: z.string().nullable(),
@@ -180,7 +182,7 @@ export const DraftImpact = z.object({
 export type DraftImpact = z.infer<typeof DraftImpact>
 
 /** A consumer group with lag on the topics that use a subject. */
-export const GroupBehind = z.object({
+export const LaggingGroup = z.object({
   groupId: GroupId,
   topic: z.string(),
   /** Lag in records. */
@@ -191,7 +193,7 @@ export const GroupBehind = z.object({
    */
   versions: z.array(z.object({ version: z.number().int(), records: z.number() })),
 })
-export type GroupBehind = z.infer<typeof GroupBehind>
+export type LaggingGroup = z.infer<typeof LaggingGroup>
 
 const SubjectInput = z.object({ connectionId: ConnectionId, subject: SubjectName })
 
@@ -210,7 +212,7 @@ export const schemas = {
     errors: ['unsupported', 'not-connected', 'timeout', 'broker-error'],
   }),
   search: query({
-    doc: 'Subjects with a field of this name, or with this schema id.',
+    doc: 'Finds the subjects in which `text` matches a field name or a schema id.',
     input: z.object({ connectionId: ConnectionId, text: z.string().min(1).max(500) }),
     output: z.array(z.object({ subject: SubjectName, match: z.string() })),
     errors: ['unsupported', 'not-connected', 'timeout', 'broker-error'],
@@ -222,7 +224,7 @@ export const schemas = {
     errors: ['unsupported', 'not-found', 'not-connected', 'timeout', 'broker-error'],
   }),
   compare: query({
-    doc: 'The fields of a version, and their differences from another version. Null compares with an empty schema.',
+    doc: 'The fields of a version, and their differences from another version. If `from` is null, compares with an empty schema.',
     input: SubjectInput.extend({ from: z.number().int().nullable(), to: z.number().int() }),
     output: z.object({ fields: z.array(SchemaField), changes: z.array(FieldChange) }),
     errors: ['unsupported', 'not-found', 'not-connected', 'timeout', 'broker-error'],
@@ -234,7 +236,7 @@ export const schemas = {
       references: z.array(SchemaReference),
       referencedBy: z.array(z.object({ subject: SubjectName, version: z.number().int() })),
       topics: z.array(z.string()),
-      groups: z.array(GroupBehind),
+      groups: z.array(LaggingGroup),
     }),
     errors: ['unsupported', 'not-found', 'not-connected', 'timeout', 'broker-error'],
   }),
@@ -245,13 +247,13 @@ export const schemas = {
     errors: ['unsupported', 'not-connected', 'timeout', 'broker-error'],
   }),
   impact: stream({
-    doc: 'Reads the newest records of the topics of the subject with a draft. Sends the result so far several times per second.',
+    doc: 'Uses a draft schema to decode the newest records in the topics that use the subject. Streams intermediate results several times per second.',
     input: SubjectInput.extend({ draft: SchemaText, recordCount: z.number().int().min(1).max(10_000) }),
     item: DraftImpact,
     errors: ['unsupported', 'invalid-input', 'not-connected', 'timeout', 'broker-error'],
   }),
-  sample: query({
-    doc: 'A first draft of a schema, made from the newest records of a topic.',
+  inferSchema: query({
+    doc: 'Infers a draft schema from the newest records of a topic.',
     input: z.object({ connectionId: ConnectionId, topic: z.string(), type: SchemaType }),
     output: SchemaText,
     errors: ['not-found', 'not-connected', 'timeout', 'broker-error'],

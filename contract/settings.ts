@@ -9,7 +9,7 @@ const Rules = z.array(z.string().min(1).max(500)).max(MAX_MASKING_RULES)
 
 /** The parts of records that masking hides. */
 export const MaskingRules = z.object({
-  /** Names of JSON fields at any depth, and of headers. `*` matches any characters. Case is ignored. */
+  /** Names of headers, and of JSON fields at any depth. `*` matches any characters. Case is ignored. */
   fields: Rules,
   /** Regular expressions in RE2 syntax. Every match is hidden. */
   patterns: Rules,

@@ -12,7 +12,10 @@ function quote(text: string): string {
   return /^[\w.,:=/@%+-]+$/.test(text) ? text : `'${text.replaceAll("'", "'\\''")}'`
 }
 
-/** Returns the options of kcat for a secured cluster, each as shell text. The file of the local cluster contains no password. */
+/**
+ * Returns the options of kcat for a secured cluster, each as shell text. The local cluster's `kcat.conf` contains no
+ * password, so the password comes from `$KAFKA_PASSWORD`.
+ */
 export function kcatOptionsOf(securityFolder: string): readonly string[] {
   const file = shellCommand(['-F', `${securityFolder}/kcat.conf`])
   return securityFolder === '.' ? [file] : [file, '-X sasl.password="$KAFKA_PASSWORD"']

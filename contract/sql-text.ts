@@ -13,7 +13,8 @@ const TOKEN = new RegExp(
     /--[^\n]*|\/\*[\s\S]*?(?:\*\/|$)/u,
     /[eE]'(?:[^'\\]|\\.|'')*'?|'(?:[^']|'')*'?|"(?:[^"]|"")*"?/u,
     /\$([a-zA-Z_]*)\$[\s\S]*?(?:\$\1\$|$)/u,
-    // A colon after a value belongs to a struct, a slice or an alias.
+    // Matches casts and `:parameters`. A colon directly after a value is not a parameter: it belongs to a struct, a
+    // slice or an alias.
     /::|(?<![\w'")\]]):[a-zA-Z_]\w*/u,
     /[\p{L}\d_]+|\S/u,
   ]

@@ -8,7 +8,7 @@ export const NEWEST_RECORDS = 10_000
 /** Maximum number of rows in a result of the app. */
 export const MAX_RESULT_ROWS = 1_000_000
 
-const SqlText = z.string().max(100_000, 'A query has at most 100,000 characters.')
+const SqlText = z.string().max(100_000, 'A query must not be longer than 100,000 characters.')
 const RunId = z.uuid()
 
 /**
@@ -42,9 +42,9 @@ export const TopicScan = z.object({
   recordCount: z.number(),
   /** Records that conditions or LIMIT exclude. */
   skippedCount: z.number(),
-  /** The character offset of the last such condition, or of the LIMIT, in the statement. */
+  /** The position in the statement of the last condition or LIMIT that excludes records. */
   textOffset: z.number().nullable(),
-  /** False if the read relies on samples of keys or timestamps to skip records. */
+  /** False if records are skipped based on sampled keys or timestamps, so that matching records might be missed. */
   isExact: z.boolean(),
   sizeBytes: z.number().nullable(),
   /** Estimated from the speed of the last large read, or from a default speed if there was none. */
@@ -142,7 +142,7 @@ export const sql = {
     errors,
   }),
   export: mutation({
-    doc: 'Writes a result to a new file. A relative path starts in the folder that queries can read.',
+    doc: 'Writes a result to a new file. A relative path is resolved against `filesFolder` (see `catalog`).',
     input: z.object({ runId: RunId, format: SqlExportFormat, file: z.string().min(1).max(4_096) }),
     output: z.object({ filePath: z.string() }),
     errors: [...errors, 'already-exists'],

@@ -51,8 +51,8 @@ export const TEMPLATE_VALUES: readonly TemplateValue[] = [
 const MAX_LETTERS = 1_000_000
 
 /**
- * Maximum number of expressions in one part (key, value or header) with different random values. Further expressions
- * can have the same random values as the next part.
+ * Each part of a record (key, value or header) has this many salts, one per expression. If a part has more expressions,
+ * they reuse the salts of the next part and can repeat its random values.
  */
 const TAGS_PER_PART = 65_536
 
@@ -197,23 +197,23 @@ function lettersValue(
 }
 
 /**
- * Generates the random numbers of one expression in one record. In a run, the first number is different for every
- * record, so UUIDs never repeat.
+ * Generates the random numbers of one expression in one record. The first generated number is different for every
+ * record of a run, so UUIDs never repeat.
  */
 export class TemplateRandom {
-  readonly #record: number
-  readonly #run: number
+  readonly #recordHash: number
+  readonly #runHash: number
   #count = 0
 
   constructor({ seed, index }: Pick<TemplateContext, 'seed' | 'index'>, salt: number) {
-    this.#record = mix(mix(seed) ^ index) ^ Math.imul(salt + 1, 0x9e3779b9)
-    this.#run = mix(mix(seed ^ 0x85ebca6b) ^ salt)
+    this.#recordHash = mix(mix(seed) ^ index) ^ Math.imul(salt + 1, 0x9e3779b9)
+    this.#runHash = mix(mix(seed ^ 0x85ebca6b) ^ salt)
   }
 
   uint32(): number {
     this.#count += 1
     const step = Math.imul(this.#count, 0x9e3779b9)
-    return mix(mix(this.#record + step) ^ (this.#run + step))
+    return mix(mix(this.#recordHash + step) ^ (this.#runHash + step))
   }
 
   /** A number in [0, 1) with 53 random bits. */

@@ -58,7 +58,7 @@ export const TopicLag = z.object({
   /** Groups with committed offsets for the topic, and share groups with start offsets. */
   groupCount: z.number().int(),
   groupId: GroupId,
-  /** Null if no lag of the topic could be read. */
+  /** Null if the lag could not be read for any group. */
   lagRecords: z.number().int().nullable(),
 })
 export type TopicLag = z.infer<typeof TopicLag>

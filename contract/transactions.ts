@@ -60,7 +60,7 @@ export const TransactionOverview = z.object({
    * Brokers whose transactions could not be read. If this list has entries, no transaction is reported as hanging.
    */
   unreachable: z.array(BrokerId),
-  /** Partitions whose producers could not be read or were skipped. */
+  /** Number of partitions that were skipped, or whose producers could not be read. */
   unreadCount: z.number().int(),
 })
 export type TransactionOverview = z.infer<typeof TransactionOverview>

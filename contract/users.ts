@@ -17,7 +17,7 @@ export type ScramUser = z.infer<typeof ScramUser>
 /** The `users` service. To change users, use the `changes` service. */
 export const users = {
   list: query({
-    doc: 'The users with SCRAM credentials, by name. Null if the user of the connection may not list them: it needs the operation Describe on the cluster.',
+    doc: 'The users with SCRAM credentials, by name. Null if the connection lacks the Describe permission on the cluster.',
     input: z.object({ connectionId: ConnectionId }),
     output: z.array(ScramUser).nullable(),
     errors: ['not-connected', 'timeout', 'broker-error'],

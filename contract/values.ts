@@ -49,7 +49,7 @@ export const SizeBytes = z.number().int()
 export const TopicName = z
   .string()
   .min(1, 'A topic needs a name.')
-  .max(249, 'A topic name has at most 249 characters.')
+  .max(249, 'A topic name must not be longer than 249 characters.')
   .regex(/^[a-zA-Z0-9._-]+$/, 'Only letters, digits, dot, underscore and dash.')
   .refine((name) => name !== '.' && name !== '..', 'A topic cannot be named "." or "..".')
 

@@ -136,14 +136,14 @@ describe.each([
   ['MessagePort', overMessagePort],
   ['WebSocket', overWebSocket],
 ])('the contract over %s', (_name, openTransport) => {
-  let bench: TestHost | null = null
+  let testHost: TestHost | null = null
   const start = async () => {
-    bench = await openTransport()
-    return bench
+    testHost = await openTransport()
+    return testHost
   }
   afterEach(async () => {
-    await bench?.close()
-    bench = null
+    await testHost?.close()
+    testHost = null
   })
 
   it('returns the result of a call', async () => {

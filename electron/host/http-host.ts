@@ -24,10 +24,10 @@ const RPC_PATH = '/rpc'
 const MAX_MESSAGE_BYTES = 96 * MIB
 
 /** Maximum number of connected browser tabs. */
-const MAX_PAGES = 32
+const MAX_TABS = 32
 
 /** Maximum number of connections. A browser opens six connections for files, and one for the WebSocket. */
-const MAX_CONNECTIONS = MAX_PAGES * 7
+const MAX_CONNECTIONS = MAX_TABS * 7
 
 /** Prefix of the subprotocol that contains the token. Browsers cannot set other headers of a WebSocket. */
 const TOKEN_PROTOCOL_PREFIX = 'loupe.'
@@ -88,7 +88,7 @@ export async function openHttpHost<C extends Contract>(options: HttpHostOptions<
     headers: SECURITY_HEADERS,
     maxConnections: MAX_CONNECTIONS,
     upgrade: (message, socket, head) => {
-      checkPage(message, { token, openPages: sockets.clients.size })
+      checkUpgradeRequest(message, { token, openPages: sockets.clients.size })
       sockets.handleUpgrade(message, socket, head, (webSocket) =>
         serveTransport(webSocketTransport(webSocket), options),
       )
@@ -105,8 +105,8 @@ export async function openHttpHost<C extends Contract>(options: HttpHostOptions<
   }
 }
 
-/** @throws HttpError when the UI may not open a WebSocket. */
-function checkPage(
+/** @throws HttpError for a wrong path or token, or if too many tabs are connected. */
+function checkUpgradeRequest(
   message: http.IncomingMessage,
   { token, openPages }: { readonly token: string; readonly openPages: number },
 ): void {
@@ -117,7 +117,7 @@ function checkPage(
   if (!offeredProtocols.some((protocol) => isSameSecret(protocol, TOKEN_PROTOCOL_PREFIX + token))) {
     throw new HttpError(401, 'The token is wrong.')
   }
-  if (openPages >= MAX_PAGES) throw new HttpError(503, `At most ${MAX_PAGES} pages can be open.`)
+  if (openPages >= MAX_TABS) throw new HttpError(503, `At most ${MAX_TABS} pages can be open.`)
 }
 
 async function pageFile(pageDirectory: string, name: string): Promise<HttpReply> {
@@ -145,7 +145,7 @@ async function readFile(file: string): Promise<Buffer | null> {
 
 /**
  * Maximum number of queued bytes for a client that does not read. Above this limit, the connection is closed. The
- * client may connect again.
+ * client can then reconnect.
  */
 const MAX_BUFFERED_BYTES = 256 * MIB
 

@@ -12,7 +12,7 @@ export interface PortLike {
   close(): void
 }
 
-/** @param unwrap returns the message of the port's event. */
+/** @param unwrap extracts the message from the port's event. */
 export function messagePortTransport(port: PortLike, unwrap: (event: unknown) => unknown): Transport {
   const closeListeners: (() => void)[] = []
   let isClosed = false

@@ -76,7 +76,7 @@ export function serveTransport<C extends Contract>(transport: Transport, options
     }
     const call = new Call()
     calls.set(message.id, call)
-    const run = message.type === 'call' ? answerCall : answerStream
+    const run = message.type === 'call' ? handleCall : handleStream
     if (message.type === 'open') call.grant(message.credit)
     void run(message, { ...options, call, send }).finally(() => calls.delete(message.id))
   })
@@ -97,37 +97,37 @@ interface CallMessage {
   readonly input: unknown
 }
 
-async function answerCall(message: CallMessage, facts: CallInfo): Promise<void> {
+async function handleCall(message: CallMessage, callInfo: CallInfo): Promise<void> {
   try {
-    const { entry, method } = find(message, facts, ['query', 'mutation'])
+    const { entry, method } = findMethod(message, callInfo, ['query', 'mutation'])
     const input = parseInput(entry, message.input)
-    const output = await method(input, { signal: facts.call.abort.signal })
+    const output = await method(input, { signal: callInfo.call.abort.signal })
     if (entry.kind === 'stream') return
-    facts.send({ type: 'result', id: message.id, output: parseOutput(entry.output, output, message) })
+    callInfo.send({ type: 'result', id: message.id, output: parseOutput(entry.output, output, message) })
   } catch (error) {
-    facts.send({ type: 'error', id: message.id, error: toWireError(error, message, facts.logger) })
+    callInfo.send({ type: 'error', id: message.id, error: toWireError(error, message, callInfo.logger) })
   }
 }
 
-async function answerStream(message: CallMessage, facts: CallInfo): Promise<void> {
+async function handleStream(message: CallMessage, callInfo: CallInfo): Promise<void> {
   try {
-    const { entry, method } = find(message, facts, ['stream'])
+    const { entry, method } = findMethod(message, callInfo, ['stream'])
     const input = parseInput(entry, message.input)
     if (entry.kind !== 'stream') return
     // The cast is safe, because `Implements` requires an async generator for a stream method.
-    const items = method(input, { signal: facts.call.abort.signal }) as AsyncIterable<unknown>
+    const items = method(input, { signal: callInfo.call.abort.signal }) as AsyncIterable<unknown>
     for await (const item of items) {
-      if (!(await facts.call.takeCredit())) break
-      facts.send({ type: 'item', id: message.id, item: parseOutput(entry.item, item, message) })
+      if (!(await callInfo.call.takeCredit())) break
+      callInfo.send({ type: 'item', id: message.id, item: parseOutput(entry.item, item, message) })
     }
-    if (!facts.call.abort.signal.aborted) facts.send({ type: 'end', id: message.id })
+    if (!callInfo.call.abort.signal.aborted) callInfo.send({ type: 'end', id: message.id })
   } catch (error) {
-    if (facts.call.abort.signal.aborted) return
-    facts.send({ type: 'error', id: message.id, error: toWireError(error, message, facts.logger) })
+    if (callInfo.call.abort.signal.aborted) return
+    callInfo.send({ type: 'error', id: message.id, error: toWireError(error, message, callInfo.logger) })
   }
 }
 
-function find(
+function findMethod(
   { area, method: name }: CallMessage,
   { contract, services }: CallInfo,
   kinds: readonly Entry['kind'][],

@@ -12,7 +12,7 @@ describe('the data directory of a command', () => {
   })
   afterEach(() => fs.rmSync(directory, { recursive: true, force: true }))
 
-  const faultOf = (act: () => unknown) => {
+  const errorOf = (act: () => unknown) => {
     try {
       act()
       return ['none', '']
@@ -24,25 +24,25 @@ describe('the data directory of a command', () => {
 
   it('can be locked by one process at a time', () => {
     const release = claimDataDirectory(directory)
-    const [code, message] = faultOf(() => claimDataDirectory(directory))
+    const [code, message] = errorOf(() => claimDataDirectory(directory))
     expect(code).toBe('LOCKED')
     expect(message).toContain(directory)
     release()
-    expect(faultOf(() => claimDataDirectory(directory)())).toEqual(['none', ''])
+    expect(errorOf(() => claimDataDirectory(directory)())).toEqual(['none', ''])
   })
 
   it('is rejected while another cluster uses it, and is unlocked after the error', () => {
     const stopCluster = lockDirectory(path.join(directory, 'cluster'), 'cluster.lock')
-    expect(faultOf(() => claimDataDirectory(directory))[0]).toBe('LOCKED')
+    expect(errorOf(() => claimDataDirectory(directory))[0]).toBe('LOCKED')
     expect(fs.readdirSync(directory)).toEqual(['cluster'])
     stopCluster()
-    expect(faultOf(() => claimDataDirectory(directory)())).toEqual(['none', ''])
+    expect(errorOf(() => claimDataDirectory(directory)())).toEqual(['none', ''])
   })
 
-  it('is rejected with the path that is not writable and the reason', () => {
+  it('is rejected if it is not writable, and the error names the path and the reason', () => {
     fs.writeFileSync(path.join(directory, 'file'), '')
     const target = path.join(directory, 'file', 'below', 'deep')
-    const [code, message] = faultOf(() => claimDataDirectory(target))
+    const [code, message] = errorOf(() => claimDataDirectory(target))
     expect(code).toBe('NOT_WRITABLE')
     expect(message).toContain(`The data directory ${target} cannot be written`)
     expect(message).toContain(`part of the path is a file (ENOTDIR at ${path.dirname(target)})`)

@@ -9,7 +9,7 @@ import { lockDirectory } from '#broker'
 
 const LOCK_FILE = 'loupe.lock'
 
-/** An absolute path, which may not exist yet. `LOUPE_HOME` overrides it. */
+/** Returns the absolute path of the default data directory, which might not exist yet. `LOUPE_HOME` overrides it. */
 export function defaultDataDirectory(
   env: Readonly<Record<string, string | undefined>> = process.env,
   platform: NodeJS.Platform = process.platform,
@@ -31,8 +31,8 @@ export function claimDataDirectory(directory: string): () => void {
   const release = lockDirectory(directory, LOCK_FILE)
   const cluster = clusterDirectoryIn(directory)
   try {
-    // Another cluster may use this directory. Check this here, so that the error appears before the local cluster
-    // starts.
+    // Another cluster might already be using this directory. Check its lock here, so that the error appears before the
+    // local cluster starts.
     if (fs.existsSync(cluster)) lockDirectory(cluster, 'cluster.lock')()
   } catch (error) {
     release()

@@ -30,7 +30,7 @@ export function openAppLogger(dataDirectory: string, nowMs: () => number): Logge
       try {
         write(record)
       } catch {
-        // A full disk causes warnings, and they must not end the app. The line is lost.
+        // Drop the line. Logging a warning about a full disk must not crash the app.
       }
       if (record.level === 'error')
         process.stderr.write(`loupe: ${record.message} ${JSON.stringify(record.fields)}\n`)

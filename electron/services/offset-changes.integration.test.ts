@@ -105,7 +105,7 @@ describe('the guard of a connection', () => {
         context(),
       ),
       service.restore({ ...group, snapshotId: snapshot.id }, context()),
-      service.deleteTopic({ ...group, topic }, context()),
+      service.deleteTopicOffsets({ ...group, topic }, context()),
       service.removeMember({ ...group, memberId: 'm', instanceId: null }, context()),
     ]
     for (const result of await Promise.allSettled(changes))
@@ -266,7 +266,7 @@ describe('a share group', () => {
       .toBe(true)
     const offsets = async () =>
       (await client.admin.listShareGroupOffsets([group.groupId]))[0]?.partitions.map((row) => row.startOffset)
-    const { snapshotId, partitions } = await service.deleteTopic({ ...group, topic }, context())
+    const { snapshotId, partitions } = await service.deleteTopicOffsets({ ...group, topic }, context())
     expect(partitions.map(({ error }) => error)).toEqual([null, null])
     expect(await offsets()).toEqual([])
     expect(activity.at(-1)?.command).toMatch(/^kafka-share-groups\.sh .* --delete-offsets --topic /)

@@ -209,7 +209,7 @@ describe('payloads with a schema', () => {
       expect.objectContaining({
         code: 'invalid-input',
         message:
-          'The text does not match the schema at amount. The type has 2 digits after the decimal point.',
+          'The text does not match the schema at amount. The number must have at most 2 digits after the decimal point.',
         detail: { start: 17, end: 22 },
       }),
     )

@@ -187,11 +187,11 @@ describe('the area schemas', () => {
     for await (const result of schemas.impact(input, context())) results.push(result)
     expect(results.at(-1)).toEqual({
       topics: ['payments'],
-      readRecords: 40,
-      failedRecords: 40,
+      readCount: 40,
+      failedCount: 40,
       failure: expect.stringContaining('note'),
       fields: [
-        { path: 'note', effect: 'unfillable', records: 40, example: null },
+        { path: 'note', effect: 'missingWithoutDefault', records: 40, example: null },
         { path: 'card', effect: 'lost', records: 20, example: '"4242"' },
         { path: 'country', effect: 'defaulted', records: 40, example: '"DE"' },
       ],
@@ -221,13 +221,13 @@ describe('the area schemas', () => {
       referencedBy: [{ subject: 'customers-value', version: 1 }],
       groups: [],
     })
-    const sample = await schemas.sample({ connectionId, topic: 'payments', type: 'JSON' }, context())
+    const sample = await schemas.inferSchema({ connectionId, topic: 'payments', type: 'JSON' }, context())
     expect(JSON.parse(sample.text)).toMatchObject({
       properties: { id: { type: 'integer' } },
       required: ['id'],
     })
     await expect(
-      schemas.sample({ connectionId, topic: 'customers', type: 'AVRO' }, context()),
+      schemas.inferSchema({ connectionId, topic: 'customers', type: 'AVRO' }, context()),
     ).rejects.toMatchObject({ code: 'not-found' })
   })
 
@@ -261,8 +261,8 @@ describe('the area schemas', () => {
     const results: DraftImpact[] = []
     for await (const result of schemas.impact(input, context())) results.push(result)
     expect(results.at(-1)).toMatchObject({
-      readRecords: 1,
-      failedRecords: 0,
+      readCount: 1,
+      failedCount: 0,
       fields: [{ path: 'note', effect: 'lost', records: 1 }],
     })
   })

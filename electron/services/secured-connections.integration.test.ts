@@ -139,7 +139,12 @@ describe('a connection to a secured cluster', () => {
     ['a wrong password', {}, 'wrong', /did not accept the credentials/],
     ['an unknown authority', { trustStore: '' }, null, /does not trust.*ssl\.truststore\.location/],
     ['a missing trust store', { trustStore: '/no/ca.pem' }, null, /\/no\/ca\.pem does not exist/],
-    ['a protocol without TLS', { protocol: 'SASL_PLAINTEXT' }, null, /may not use SASL, or require TLS/],
+    [
+      'a protocol without TLS',
+      { protocol: 'SASL_PLAINTEXT' },
+      null,
+      /might not use SASL, or might require TLS/,
+    ],
     ['a missing user name', { username: '' }, null, /Fill in “User name”/],
     ['a device as the trust store', { trustStore: os.devNull }, null, /is not a PEM/],
   ] as const)('reports %s', async (name, change, password, expected) => {

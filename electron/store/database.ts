@@ -11,7 +11,9 @@ import { AppError } from '#contract/errors'
 /** Limits for DuckDB. Without limits, it uses all cores and most of the memory. */
 const LIMITS = { threads: '2', memory_limit: '512MB' } as const
 
-/** The block size of new files. With the default of 256 KiB, a third of each block of a table with samples is unused. */
+/**
+ * The block size of new files. With the default of 256 KiB, the tables of metric samples waste a third of each block.
+ */
 const BLOCK_SIZE = { default_block_size: '65536' } as const
 
 const CANCEL_CHECK_MS = 50
@@ -69,11 +71,12 @@ export class Database {
    */
   scan(sql: string, values: readonly SqlValue[] = [], signal?: AbortSignal): Promise<readonly SqlRow[]> {
     const read = async ({ scanConnection: connection }: OpenDatabase) => {
-      // DuckDB ignores an interrupt before the query has started, so a listener is not enough.
+      // Poll instead of using an abort listener, because DuckDB ignores an interrupt that arrives before the query
+      // starts.
       const timer = setInterval(() => signal?.aborted && connection.interrupt(), CANCEL_CHECK_MS)
       try {
         signal?.throwIfAborted()
-        // Without parameters, DuckDB does not prepare the statement in a separate step.
+        // Pass undefined instead of an empty list, so that DuckDB skips the separate prepare step.
         const reader = await connection.runAndReadAll(sql, values.length === 0 ? undefined : [...values])
         return reader.getRowObjects()
       } catch (error) {

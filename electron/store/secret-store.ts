@@ -1,6 +1,6 @@
 /**
- * Stores the passwords of connections and of the local cluster encrypted on disk. They are decrypted once and stay in the
- * memory of this process, because every new Kafka client needs them.
+ * Stores encrypted passwords on disk, for connections and for the local cluster. They are decrypted once and stay in
+ * the memory of this process, because every new Kafka client needs them.
  */
 import path from 'node:path'
 import { z } from 'zod'
@@ -15,7 +15,7 @@ import { JsonStore } from './json-store.ts'
 const Encrypted = z.record(z.string(), z.partialRecord(SecretName, z.string()))
 type Encrypted = z.infer<typeof Encrypted>
 
-/** No connection has this id. */
+/** A reserved id under which the passwords of the local cluster are stored. */
 const CLUSTER_PASSWORDS = ConnectionId.parse('local-cluster-passwords')
 
 export class SecretStore {
@@ -40,7 +40,7 @@ export class SecretStore {
     })
   }
 
-  /** Decrypts all secrets. A secret that cannot be decrypted is missing, so the user must enter it again. */
+  /** Decrypts all secrets. A secret that cannot be decrypted is treated as missing, so the user must enter it again. */
   async load(): Promise<void> {
     for (const [id, secrets] of Object.entries(this.#store.value)) {
       const entries = Object.entries(secrets).map(async ([name, text]) => [name, await this.#decrypt(text)])

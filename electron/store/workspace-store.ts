@@ -9,7 +9,7 @@ import { z } from 'zod'
 import { describeError, type Logger } from '#broker/base/logger'
 import { MIB } from '#broker/base/units'
 
-/** Limits for all values. Above a limit, the values with the oldest changes are removed. */
+/** Limits for all values. Above a limit, the least recently changed values are removed. */
 export const MAX_VALUES = 2_000
 const MAX_TOTAL_CHARACTERS = 128 * MIB
 
@@ -155,7 +155,7 @@ export class WorkspaceStore {
   }
 }
 
-/** Names contain characters that are not allowed in file names. */
+/** Hashes the name, because it can contain characters that are not allowed in file names. */
 function fileNameOf(name: string): string {
   return `${createHash('sha256').update(name).digest('hex').slice(0, 32)}.json`
 }

@@ -16,7 +16,7 @@ import type { TerminalOutput, TerminalQuery } from './terminal-query.ts'
 
 const COPIED_FILES = ['connections.json', 'secrets.json', 'settings.json', 'workspace']
 
-/** `address` replaces the local cluster. */
+/** A query for the local cluster connects to `address` instead. */
 export async function* runWithoutApp(
   query: TerminalQuery,
   {

@@ -29,30 +29,30 @@ export type TerminalOutput = z.infer<typeof TerminalOutput>
 
 export type RunTerminalQuery = (query: TerminalQuery, context: CallContext) => AsyncIterable<TerminalOutput>
 
-interface QueryParts extends CallContext, Pick<AppServices, 'connections'> {
+interface QueryDependencies extends CallContext, Pick<AppServices, 'connections'> {
   readonly sql: SqlService
 }
 
 /** Reports a failed query with a notice and the exit code 1. */
 export async function* runTerminalQuery(
   query: TerminalQuery,
-  parts: QueryParts,
+  dependencies: QueryDependencies,
 ): AsyncGenerator<TerminalOutput> {
   try {
-    yield* resultOf(query, parts)
+    yield* resultOf(query, dependencies)
   } catch (error) {
-    if (parts.signal.aborted) return
+    if (dependencies.signal.aborted) return
     if (!(error instanceof AppError)) throw error
     const { offset } = error.detail
     const lines = typeof offset === 'number' ? query.text.slice(0, offset).split('\n') : null
-    const place = lines === null ? '' : `Line ${lines.length}, column ${(lines.at(-1)?.length ?? 0) + 1}: `
-    yield { notice: place + error.message, exitCode: 1 }
+    const location = lines === null ? '' : `Line ${lines.length}, column ${(lines.at(-1)?.length ?? 0) + 1}: `
+    yield { notice: location + error.message, exitCode: 1 }
   }
 }
 
 async function* resultOf(
   query: TerminalQuery,
-  { sql, connections, ...context }: QueryParts,
+  { sql, connections, ...context }: QueryDependencies,
 ): AsyncGenerator<TerminalOutput> {
   const { text, parameters, scope, filesFolder, connection = LOCAL_CONNECTION_ID } = query
   const profiles = await connections.list({}, context)
@@ -79,7 +79,7 @@ async function* resultOf(
     }
     yield { stdout: format.end }
     for (const notice of notes) yield { notice }
-    if (isTruncated) yield { notice: `The result was cut at the limit of ${rowCount} rows.` }
+    if (isTruncated) yield { notice: `The result was truncated at the limit of ${rowCount} rows.` }
     yield { exitCode: 0 }
   }
 }

@@ -26,7 +26,7 @@ export function ClusterStrips({ status }: { readonly status: LocalClusterStatus 
     <>
       <RollingRestartLine rolling={status.rollingRestart} />
       <RemovalLine removal={status.removal} />
-      <NetworkPartitionLine groups={status.cutGroups} />
+      <NetworkPartitionLine groups={status.isolatedNodeGroups} />
     </>
   )
 }
@@ -37,7 +37,7 @@ export function ClusterStrips({ status }: { readonly status: LocalClusterStatus 
  */
 function RemovalLine({ removal }: { readonly removal: BrokerRemoval | null }) {
   const client = useClient()
-  const cancel = useMutation({ mutationFn: () => client.localCluster.keepBroker({}) })
+  const cancel = useMutation({ mutationFn: () => client.localCluster.cancelBrokerRemoval({}) })
   if (removal === null) return null
   const { state, nodeId, movedCount, replicaCount, startedAtMs, endedAtMs } = removal
   const count = `${movedCount} of ${plural(replicaCount, 'replica')}`

@@ -132,7 +132,7 @@ function nodeCalls(
 
 function scalingCalls(
   context: FakeContext,
-): Pick<LocalClusterArea, 'addBroker' | 'removeBroker' | 'keepBroker'> {
+): Pick<LocalClusterArea, 'addBroker' | 'removeBroker' | 'cancelBrokerRemoval'> {
   const { cluster, notifier } = context
   return {
     addBroker: async () => {
@@ -162,7 +162,7 @@ function scalingCalls(
       })()
       return statusOf(context)
     },
-    keepBroker: async () => {
+    cancelBrokerRemoval: async () => {
       if (cluster.removal !== null)
         cluster.removal = { ...cluster.removal, state: 'cancelled', endedAtMs: nowMs() }
       notifier.notify()
@@ -231,7 +231,7 @@ function statusOf({ cluster }: FakeContext): LocalClusterStatus {
     error: null,
     rollingRestart: null,
     removal: cluster.removal,
-    cutGroups: cutGroupsOf(nodes),
+    isolatedNodeGroups: cutGroupsOf(nodes),
     demo: {
       isEnabled: cluster.isDemoEnabled,
       isRunning: cluster.isDemoEnabled && runningCount > 0,

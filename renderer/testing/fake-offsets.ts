@@ -109,7 +109,7 @@ export function fakeOffsets({ cluster, simulateRequest, notifier }: FakeContext)
     saveSnapshot: async ({ groupId, reason }) =>
       save(reason, detailOf(cluster, groupOf(cluster, groupId)).partitions.length),
     restore: async () => resultOf({ partitions: [] }, 'Restore snapshot'),
-    deleteTopic: async ({ topic }) => resultOf({ partitions: [] }, `Delete offsets of ${topic}`),
+    deleteTopicOffsets: async ({ topic }) => resultOf({ partitions: [] }, `Delete offsets of ${topic}`),
     removeMember: async () => ({}),
   }
 }

@@ -189,25 +189,25 @@ export function fakeSchemas({ cluster, simulateRequest }: FakeContext): AppClien
       const { topics } = detailsOf(find(subject))
       for (const part of [0.4, 1]) {
         await pauseMs(200, call?.signal)
-        const readRecords = Math.round(recordCount * part)
+        const readCount = Math.round(recordCount * part)
         yield {
           topics,
-          readRecords,
-          failedRecords: 0,
+          readCount,
+          failedCount: 0,
           failure: null,
           fields: [
-            { path: 'customerId', effect: 'unfillable', records: readRecords, example: null },
+            { path: 'customerId', effect: 'missingWithoutDefault', records: readCount, example: null },
             {
               path: 'cardLast4',
               effect: 'lost',
-              records: Math.round(readRecords * 0.624),
+              records: Math.round(readCount * 0.624),
               example: '"4242"',
             },
           ],
         }
       }
     },
-    sample: async ({ type }, call) => {
+    inferSchema: async ({ type }, call) => {
       await simulateRequest(call?.signal)
       return { type, text: versionOf(type, 2), references: [] }
     },

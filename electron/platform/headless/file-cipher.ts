@@ -12,7 +12,7 @@ const KEY_BYTES = 32
 const NONCE_BYTES = 12
 const TAG_BYTES = 16
 
-/** The key is created for the first secret. */
+/** The key file is created on first use. */
 export function createFileCipher(dataDirectory: string): SecretCipher {
   const file = path.join(dataDirectory, 'secrets.key')
   const readKey = () => {

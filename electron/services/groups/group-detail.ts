@@ -41,7 +41,7 @@ export async function readGroup(
   if (group.state === UNKNOWN_GROUP_STATE && offsets.length === 0) {
     throw new AppError(
       'not-found',
-      `Group ${groupId} does not exist. It may have been deleted, or its offsets have expired.`,
+      `Group ${groupId} does not exist. It may have been deleted, or its offsets may have expired.`,
     )
   }
   const owners = ownersOf(group.members)

@@ -52,7 +52,7 @@ describe('missingCoordinators', () => {
     expect(missingCoordinators([], seen)).toEqual([3])
   })
 
-  it('returns no broker if the offsets partitions of the broker that is down have new leaders', () => {
+  it('does not return an offline broker whose offsets partitions have new leaders', () => {
     expect(missingCoordinators([], metadata([1, 2], [{ leaderId: 1, replicas: [3, 1] }]))).toEqual([])
   })
 

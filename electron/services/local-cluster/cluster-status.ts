@@ -29,7 +29,7 @@ export function emptyStatus(options: {
     demo: NO_DEMO,
     rollingRestart: null,
     removal: null,
-    cutGroups: [],
+    isolatedNodeGroups: [],
   }
 }
 
@@ -53,7 +53,7 @@ export function statusOf(cluster: LocalCluster): LocalClusterStatus {
     demo: NO_DEMO,
     rollingRestart: null,
     removal: cluster.removal,
-    cutGroups: cluster.faults.groups.map((group) => [...group]),
+    isolatedNodeGroups: cluster.faults.groups.map((group) => [...group]),
   }
 }
 

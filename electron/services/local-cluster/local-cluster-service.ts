@@ -3,7 +3,7 @@
 import type { LocalCluster } from '#broker'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
-import { type LogLine, MAX_TRAFFIC_MS } from '#contract/local-cluster'
+import { type LogLine, MAX_TRAFFIC_RANGE_MS } from '#contract/local-cluster'
 import { watchEvents, watchValue } from '../watch.ts'
 import type { ClusterHost } from './cluster-host.ts'
 import type { RollingRestarts } from './rolling-restart.ts'
@@ -64,7 +64,7 @@ export function createLocalClusterService(
       await host.removeBroker(nodeId)
       return status()
     },
-    keepBroker: async () => {
+    cancelBrokerRemoval: async () => {
       host.cluster?.cancelRemoval()
       return status()
     },
@@ -104,7 +104,10 @@ export function createLocalClusterService(
       return status()
     },
     traffic: async ({ fromMs, toMs }) => {
-      const { recordCounts, demo } = host.traffic.between(fromMs, Math.min(toMs, fromMs + MAX_TRAFFIC_MS))
+      const { recordCounts, demo } = host.traffic.between(
+        fromMs,
+        Math.min(toMs, fromMs + MAX_TRAFFIC_RANGE_MS),
+      )
       return { stepMs: TRAFFIC_STEP_MS, recordCounts: [...recordCounts], demo }
     },
     logs: ({ nodeId }, { signal }) => readLogs(host, nodeId, signal),

@@ -26,7 +26,7 @@ type PartitionResult = Omit<OffsetsResult['partitions'][number], 'previousOffset
 
 interface ChangedPartition extends PartitionResult {
   /** True if Kafka has refused the change, because a member has joined the group. */
-  readonly isRefusedForMembers: boolean
+  readonly isRejectedAsNonEmpty: boolean
 }
 
 /** @throws AppError broker-error for a group with members: Kafka refuses all changes. */
@@ -55,8 +55,8 @@ interface CheckedChanges {
 
 /**
  * Checks the changes of a plan before they are made. Rejects the changes of partitions that were deleted, or whose
- * offset is not the one that the user saw. An offset outside the log moves to its start or end: otherwise,
- * `auto.offset.reset` would decide where the consumers start.
+ * offset is not the one that the user saw. Clamps the new offsets to the log's range, so that `auto.offset.reset` does
+ * not decide where the consumers start.
  */
 export function checkPlan(
   positions: GroupPositions,
@@ -71,13 +71,13 @@ export function checkPlan(
       const event = committedOffset === null ? 'was deleted' : `changed to ${committedOffset}`
       return `Not changed: the committed offset ${event} after the plan was made.`
     }
-    return { topic, partition, offset: limitToLog(int64FromJson(row.offset), position), metadata: '' }
+    return { topic, partition, offset: clampToLog(int64FromJson(row.offset), position), metadata: '' }
   })
 }
 
 /**
- * An undo must not overwrite the progress of a consumer. Accepts partitions that an earlier, partial undo has already
- * restored.
+ * Fails if the group has committed offsets since the reset, because an undo would overwrite that progress. Accepts
+ * partitions that an earlier, partial undo has already restored.
  * @throws AppError broker-error.
  */
 export function assertNoNewCommits(
@@ -135,7 +135,7 @@ function isDeleted(position: GroupPosition | undefined): boolean {
   return position?.error?.errorName === 'UNKNOWN_TOPIC_OR_PARTITION'
 }
 
-function limitToLog(offset: Int64, position: GroupPosition | undefined): Int64 {
+function clampToLog(offset: Int64, position: GroupPosition | undefined): Int64 {
   const { startOffset = null, endOffset = null } = position ?? {}
   if (startOffset === null || endOffset === null) return offset
   return Math.min(endOffset, Math.max(startOffset, clampInt64(offset)))
@@ -172,7 +172,7 @@ export interface GroupChange {
   readonly changes: readonly OffsetChange[]
 }
 
-/** Maximum time to read the offsets after a change. A new coordinator needs this time if the old one has failed. */
+/** Timeout for reading the offsets back after a change. It is long enough for a coordinator failover. */
 const READ_BACK_LIMIT_MS = 30_000
 const READ_BACK_INTERVAL_MS = 500
 
@@ -182,10 +182,12 @@ async function readBack(
   { groupId, changes, clock }: GroupChange,
 ): Promise<GroupPositions | null> {
   const signal = new AbortController().signal // a change that has started is not cancelled
-  const limitMs = clock.monotonicMs() + READ_BACK_LIMIT_MS
+  const deadlineMs = clock.monotonicMs() + READ_BACK_LIMIT_MS
   for (;;) {
-    const positions = await readPositions(client, { groupId, others: changes }, signal).catch(() => null)
-    if (positions !== null || clock.monotonicMs() > limitMs) return positions
+    const positions = await readPositions(client, { groupId, additionalPartitions: changes }, signal).catch(
+      () => null,
+    )
+    if (positions !== null || clock.monotonicMs() > deadlineMs) return positions
     await delay(clock, READ_BACK_INTERVAL_MS, signal)
   }
 }
@@ -202,12 +204,12 @@ function resultOf(
     topic,
     partition,
     committedOffset: committed === null ? null : int64ToJson(committed),
-    isRefusedForMembers: false,
+    isRejectedAsNonEmpty: false,
   }
   // The change can succeed although its response was lost.
   if (position !== undefined && committed === offset) return { ...result, error: null }
   if (error !== null && MEMBER_ERRORS.has(error.errorName))
-    return { ...result, isRefusedForMembers: true, error: 'Not changed: a member has joined the group.' }
+    return { ...result, isRejectedAsNonEmpty: true, error: 'Not changed: a member has joined the group.' }
   if (error !== null) return { ...result, error: rowError(error) }
   const reason =
     position === undefined
@@ -225,21 +227,21 @@ async function write(client: KafkaClient, change: GroupChange): Promise<readonly
   const { groupId, changes, positions } = change
   if (positions.isShareGroup) return writeShareGroup(client, change)
   const options = { timeoutMs: COORDINATOR_TIMEOUT_MS }
-  const set = changes.flatMap(({ offset, ...rest }) => (offset === null ? [] : [{ ...rest, offset }]))
+  const newOffsets = changes.flatMap(({ offset, ...rest }) => (offset === null ? [] : [{ ...rest, offset }]))
   const deletions = changes.filter(({ offset }) => offset === null)
   return [
-    ...(set.length === 0 ? [] : await admin.alterGroupOffsets(groupId, set, options)),
+    ...(newOffsets.length === 0 ? [] : await admin.alterGroupOffsets(groupId, newOffsets, options)),
     ...(deletions.length === 0 ? [] : await admin.deleteGroupOffsets(groupId, deletions, options)),
   ]
 }
 
-/** Share groups delete the offsets of whole topics only. */
+/** For a share group, Kafka can delete offsets only per topic, not per partition. */
 async function writeShareGroup(
   { admin }: KafkaClient,
   { groupId, changes, positions }: GroupChange,
 ): Promise<readonly WriteOutcome[]> {
   const options = { timeoutMs: COORDINATOR_TIMEOUT_MS }
-  const set = changes.flatMap(({ topic, partition, offset }) =>
+  const newOffsets = changes.flatMap(({ topic, partition, offset }) =>
     offset === null ? [] : [{ topic, partition, offset: clampInt64(offset) }],
   )
   const deletions = changes.filter(({ offset }) => offset === null)
@@ -253,12 +255,15 @@ async function writeShareGroup(
   const outcomes = topics.length === 0 ? [] : await admin.deleteShareGroupOffsets(groupId, topics, options)
   const errorByTopic = new Map(outcomes.map(({ name, error }) => [name, error]))
   return [
-    ...(set.length === 0 ? [] : await admin.alterShareGroupOffsets(groupId, set, options)),
+    ...(newOffsets.length === 0 ? [] : await admin.alterShareGroupOffsets(groupId, newOffsets, options)),
     ...deletions.map(({ topic, partition }) => ({
       topic,
       partition,
       error: keptTopics.has(topic)
-        ? new KafkaError('INVALID_REQUEST', 'A share group deletes the offsets of whole topics only')
+        ? new KafkaError(
+            'INVALID_REQUEST',
+            'The offsets of a share group can be deleted only for a whole topic',
+          )
         : (errorByTopic.get(topic) ?? null),
     })),
   ]

@@ -107,19 +107,20 @@ async function targetsAtTime(
     positions.filter(({ startOffset, endOffset }) => startOffset !== endOffset).map(partitionKey),
   )
   const withoutMatch = rows.filter((row) => row.error === null && row.offset < 0)
-  const firsts = await offsetsAt(
+  const firstTimestampedRecords = await offsetsAt(
     withoutMatch.filter((row) => nonEmptyKeys.has(partitionKey(row))),
     0,
   )
-  // Kafka's tool moves to the log end if no record has a timestamp. This would skip all records.
-  const withoutTimes = new Set(
-    firsts.filter(({ error, offset }) => error === null && offset < 0).map(partitionKey),
+  // If no record has a timestamp, Kafka's tool resets to the log end. Loupe leaves the offset unchanged, because that
+  // would skip all records.
+  const keysWithoutTimestamps = new Set(
+    firstTimestampedRecords.filter(({ error, offset }) => error === null && offset < 0).map(partitionKey),
   )
   return new Map(
     rows.map((row): [string, Target] => {
       if (row.error !== null) throw row.error
       const key = partitionKey(row)
-      if (withoutTimes.has(key)) return [key, { type: 'none', note: 'no-timestamps' }]
+      if (keysWithoutTimestamps.has(key)) return [key, { type: 'none', note: 'no-timestamps' }]
       const offset = row.offset < 0 ? null : row.offset
       return [key, { type: 'time', offset, isLater: Number(row.timestampMs) > timestampMs }]
     }),

@@ -43,7 +43,7 @@ export class GroupChanges {
   }
 
   /**
-   * Runs one change of a group at a time: `prepare` reads the offsets that the change expects.
+   * Locks the group, calls `prepare` to read the current offsets and build the change, and then applies the change.
    * @throws AppError broker-error if another change of this group runs, or if the group has members.
    */
   async run(
@@ -88,14 +88,14 @@ export class GroupChanges {
         error,
       })),
     ]
-    this.#record(change, { before, partitions })
-    if (changed.every(({ isRefusedForMembers }) => isRefusedForMembers)) throw membersError(groupId)
+    this.#logActivity(change, { before, partitions })
+    if (changed.every(({ isRejectedAsNonEmpty }) => isRejectedAsNonEmpty)) throw membersError(groupId)
     if (partitions.every((row) => row.error !== null && row.committedOffset === row.previousOffset))
       throw new AppError('broker-error', nothingChangedText(partitions))
     return { appliedAtMs: this.#clock.nowMs(), partitions, snapshotId: snapshot.id }
   }
 
-  #record(
+  #logActivity(
     { connectionId, groupId, action = 'Reset offsets', reason, changes, command }: PermittedChange,
     {
       before,

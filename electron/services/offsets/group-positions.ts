@@ -32,8 +32,8 @@ export interface GroupPositions {
 const MISSING_GROUP = 'GROUP_ID_NOT_FOUND'
 
 /**
- * Returns the group's position in every partition of its committed or assigned topics, of `topics`, and of the topics
- * in `others`. An unknown group has no members and no offsets.
+ * Returns the group's position in every partition of these topics: those with committed offsets or assignments, those
+ * in `topics`, and those in `additionalPartitions`. An unknown group has no members and no offsets.
  * @throws KafkaError.
  */
 export async function readPositions(
@@ -41,11 +41,11 @@ export async function readPositions(
   {
     groupId,
     topics = [],
-    others,
+    additionalPartitions,
   }: {
     readonly groupId: string
     readonly topics?: readonly string[]
-    readonly others: readonly TopicPartition[]
+    readonly additionalPartitions: readonly TopicPartition[]
   },
   signal: AbortSignal,
 ): Promise<GroupPositions> {
@@ -61,10 +61,10 @@ export async function readPositions(
     ...topics,
     ...found.offsets.map(({ topic }) => topic),
     ...members.flatMap(({ assignment }) => assignment.map(({ topic }) => topic)),
-    ...others.map(({ topic }) => topic),
+    ...additionalPartitions.map(({ topic }) => topic),
   ])
   const partitions = await partitionsOf(client, [...allTopics], {
-    known: [...found.offsets, ...others],
+    known: [...found.offsets, ...additionalPartitions],
     signal,
   })
   const bounds = await readBounds(client, partitions, signal)

@@ -1,6 +1,6 @@
 /**
- * Finds the offsets of partitions at evenly spaced times. The leaders find the offsets in their indexes; no record is
- * read.
+ * Finds the offsets of partitions at evenly spaced times. The UI draws each partition as a lane of a timeline. The
+ * leaders find the offsets in their indexes; no record is read.
  */
 
 import type { KafkaClient } from '#broker'
@@ -27,10 +27,12 @@ export async function readLanes(
     bounds[index]?.start?.error === null && bounds[index]?.end?.error === null
   const readable = partitions.filter((_, index) => isReadable(index))
   const lookup = await createTimeLookup(client, readable, signal)
-  const firsts = new Map((await lookup(0)).map((row) => [partitionKey(row), timeOf(row)]))
+  const firstTimestampByPartition = new Map((await lookup(0)).map((row) => [partitionKey(row), timeOf(row)]))
   const end = toMs ?? clock.nowMs()
   // The cast is safe, because the filter removes null.
-  const firstTimestamps = [...firsts.values()].filter((time) => time !== null && time < end) as number[]
+  const firstTimestamps = [...firstTimestampByPartition.values()].filter(
+    (time) => time !== null && time < end,
+  ) as number[]
   const start = fromMs ?? (firstTimestamps.length === 0 ? end - 1 : Math.min(...firstTimestamps))
   const times = Array.from({ length: bucketCount + 1 }, (_, index) =>
     Math.round(start + ((end - start) * index) / bucketCount),
@@ -48,7 +50,7 @@ export async function readLanes(
         partition,
         startOffset,
         endOffset,
-        startMs: firsts.get(key) ?? null,
+        startMs: firstTimestampByPartition.get(key) ?? null,
         offsets: withoutGaps(offsetsByKey.get(key) ?? [], { startOffset, endOffset }),
         error: rowError(bounds[index]?.start?.error ?? bounds[index]?.end?.error ?? null),
       }

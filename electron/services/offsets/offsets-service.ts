@@ -1,4 +1,4 @@
-/** The `offsets` service: plans, changes and snapshots of the committed offsets of groups. */
+/** The `offsets` service: previews and applies offset resets, and manages offset snapshots. */
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { int64FromJson } from '#broker/base/int64'
@@ -28,7 +28,7 @@ import { WaitingResets } from './waiting-resets.ts'
 type Service = AppServices['offsets']
 type PlanInput = Parameters<Service['plan']>[0]
 
-export interface OffsetsParts {
+export interface OffsetsServiceDependencies {
   readonly clock: Clock
   /** Reads records. */
   readonly scan: AppServices['messages']['scan']
@@ -41,17 +41,20 @@ interface Plan extends ResetCommand {
   readonly partitions: readonly PlannedOffset[]
 }
 
-export function createOffsetsService(access: ClusterAccess, parts: OffsetsParts): Service {
-  const { clock, scan, snapshots } = parts
-  const waitingResets = new WaitingResets(parts)
-  const groupChanges = new GroupChanges(access, parts)
+export function createOffsetsService(
+  access: ClusterAccess,
+  dependencies: OffsetsServiceDependencies,
+): Service {
+  const { clock, scan, snapshots } = dependencies
+  const waitingResets = new WaitingResets(dependencies)
+  const groupChanges = new GroupChanges(access, dependencies)
 
   const createPlan = async (input: PlanInput, signal: AbortSignal): Promise<Plan> => {
-    const { connectionId, groupId, strategy, topics, selected, moved } = input
+    const { connectionId, groupId, strategy, topics, selected, moved: manualOffsets } = input
     const client = access.client(connectionId)
     const fromFile = strategy.type === 'file' ? strategy.offsets : []
-    const others = [...(selected ?? []), ...moved, ...fromFile]
-    const positions = await readPositions(client, { groupId, topics, others }, signal)
+    const additionalPartitions = [...(selected ?? []), ...manualOffsets, ...fromFile]
+    const positions = await readPositions(client, { groupId, topics, additionalPartitions }, signal)
     const selectedKeys = selected === null ? null : new Set(selected.map(partitionKey))
     const selectedPositions = positions.positions.filter(
       (position) => selectedKeys === null || selectedKeys.has(partitionKey(position)),
@@ -64,17 +67,20 @@ export function createOffsetsService(access: ClusterAccess, parts: OffsetsParts)
       signal,
       snapshotOffsets: (id: string) => snapshots.offsetsOf({ connectionId, groupId }, id),
     }
-    const movedKeys = new Map(moved.map((row) => [partitionKey(row), int64FromJson(row.offset)]))
+    const manualOffsetByPartition = new Map(
+      manualOffsets.map((row) => [partitionKey(row), int64FromJson(row.offset)]),
+    )
     const targets = new Map(await findTargets(source, strategy, selectedPositions))
     for (const position of selectedPositions) {
-      const offset = movedKeys.get(partitionKey(position))
+      const offset = manualOffsetByPartition.get(partitionKey(position))
       if (offset !== undefined) targets.set(partitionKey(position), { type: 'offset', offset })
     }
     const partitions = positions.positions.map((position) =>
       planOffset(position, targets.get(partitionKey(position))),
     )
     const { isShareGroup } = positions
-    const hasManualOffsets = moved.length > 0 || partitions.some(({ note }) => note === 'no-timestamps')
+    const hasManualOffsets =
+      manualOffsets.length > 0 || partitions.some(({ note }) => note === 'no-timestamps')
     const command = resetCommand(
       { groupId, isShareGroup, strategy, partitions, hasManualOffsets, nowMs: clock.nowMs() },
       access.address(connectionId),
@@ -90,7 +96,7 @@ export function createOffsetsService(access: ClusterAccess, parts: OffsetsParts)
     asAppErrors(`Reading ${groupId}`, async () => {
       const { positions } = await readPositions(
         access.client(connectionId),
-        { groupId, topics, others: [] },
+        { groupId, topics, additionalPartitions: [] },
         signal,
       )
       return [...new Set([...topics, ...positions.map(({ topic }) => topic)])]
@@ -132,7 +138,7 @@ export function createOffsetsService(access: ClusterAccess, parts: OffsetsParts)
         const { connectionId, groupId, offsets, reason } = input
         return groupChanges.run(input, async () => {
           const client = access.client(connectionId)
-          const positions = await readPositions(client, { groupId, others: offsets }, signal)
+          const positions = await readPositions(client, { groupId, additionalPartitions: offsets }, signal)
           assertEmpty(positions, groupId)
           const command = fileCommand(access, { connectionId, groupId, positions })
           return { ...checkPlan(positions, offsets), reason, positions, command }
@@ -166,7 +172,11 @@ export function createOffsetsService(access: ClusterAccess, parts: OffsetsParts)
     snapshots: (input) => snapshots.list(input),
     saveSnapshot: ({ connectionId, groupId, reason }, { signal }) =>
       asAppErrors(`Reading the offsets of ${groupId}`, async () => {
-        const positions = await readPositions(access.client(connectionId), { groupId, others: [] }, signal)
+        const positions = await readPositions(
+          access.client(connectionId),
+          { groupId, additionalPartitions: [] },
+          signal,
+        )
         const offsets = savedOffsets(positions, positions.positions)
         if (offsets.every(({ offset }) => offset === null))
           throw new AppError('not-found', `Group ${groupId} has no committed offsets.`)
@@ -179,7 +189,7 @@ export function createOffsetsService(access: ClusterAccess, parts: OffsetsParts)
         return groupChanges.run(input, async () => {
           const saved = await snapshots.offsetsOf({ connectionId, groupId }, snapshotId)
           const client = access.client(connectionId)
-          const positions = await readPositions(client, { groupId, others: saved }, signal)
+          const positions = await readPositions(client, { groupId, additionalPartitions: saved }, signal)
           assertEmpty(positions, groupId)
           assertNoNewCommits(positions, { saved, expected: input.expected ?? [] })
           const command = fileCommand(access, { connectionId, groupId, positions })
@@ -192,12 +202,16 @@ export function createOffsetsService(access: ClusterAccess, parts: OffsetsParts)
           }
         })
       }),
-    deleteTopic: (input, { signal }) =>
+    deleteTopicOffsets: (input, { signal }) =>
       asAppErrors('Deleting offsets', async () => {
         guard(input)
         const { connectionId, groupId, topic } = input
         return groupChanges.run(input, async () => {
-          const positions = await readPositions(access.client(connectionId), { groupId, others: [] }, signal)
+          const positions = await readPositions(
+            access.client(connectionId),
+            { groupId, additionalPartitions: [] },
+            signal,
+          )
           const changes = savedOffsets(
             positions,
             positions.positions.filter((one) => one.topic === topic && one.committedOffset !== null),
@@ -262,7 +276,10 @@ async function countMembers(
   return group.error === null || group.error.errorName === 'GROUP_ID_NOT_FOUND' ? group.members.length : null
 }
 
-/** The command that sets the offsets from a file. Null for share groups, whose tool reads no files. */
+/**
+ * The command that sets the offsets from a file. Null for share groups, because kafka-share-groups.sh has no
+ * --from-file.
+ */
 function fileCommand(
   access: ClusterAccess,
   group: {

@@ -15,7 +15,7 @@ export type Target =
   | { readonly type: 'none'; readonly note: PlannedOffset['note'] }
 
 /**
- * Returns the plan for a partition. A position outside the log moves to its start or end. `target` is undefined for a
+ * Returns the plan for a partition. The target is clamped to the log's offset range. `target` is undefined for a
  * partition that does not change.
  */
 export function planOffset(position: GroupPosition, target: Target | undefined): PlannedOffset {

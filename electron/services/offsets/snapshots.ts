@@ -31,12 +31,12 @@ export interface SavedOffset extends TopicPartition {
   readonly metadata: string
 }
 
-interface GroupAddress {
+interface GroupKey {
   readonly connectionId: ConnectionId
   readonly groupId: string
 }
 
-interface Entry extends GroupAddress, OffsetSnapshot {
+interface Entry extends GroupKey, OffsetSnapshot {
   readonly offsets: readonly SavedOffset[]
 }
 
@@ -54,7 +54,7 @@ export class Snapshots {
 
   /** Saves offsets. A snapshot that cannot be written to the disk is kept until the app closes. */
   async save(
-    group: GroupAddress,
+    group: GroupKey,
     { reason, offsets }: { readonly reason: string; readonly offsets: readonly SavedOffset[] },
   ): Promise<OffsetSnapshot> {
     const savedAtMs = this.#clock.nowMs()
@@ -74,7 +74,7 @@ export class Snapshots {
   }
 
   /** Newest first. Without the database, only the snapshots of this session. */
-  async list({ connectionId, groupId }: GroupAddress): Promise<OffsetSnapshot[]> {
+  async list({ connectionId, groupId }: GroupKey): Promise<OffsetSnapshot[]> {
     const recent = this.#recent.filter((one) => one.connectionId === connectionId && one.groupId === groupId)
     const stored = await this.#database
       .run(
@@ -91,7 +91,7 @@ export class Snapshots {
   }
 
   /** @throws AppError not-found. */
-  async offsetsOf({ connectionId, groupId }: GroupAddress, id: string): Promise<readonly SavedOffset[]> {
+  async offsetsOf({ connectionId, groupId }: GroupKey, id: string): Promise<readonly SavedOffset[]> {
     const recent = this.#recent.find((one) => one.id === id)
     if (recent?.connectionId === connectionId && recent.groupId === groupId) return recent.offsets
     const [row] = await this.#database.run(
@@ -138,7 +138,7 @@ function summaryOfRow(row: SqlRow): OffsetSnapshot {
 }
 
 function parseOffsets(text: string): readonly SavedOffset[] {
-  // written by `Snapshots`
+  // The cast is safe, because only `Snapshots` writes this text.
   const rows = JSON.parse(text) as readonly [string, number, number | string | null, string][]
   return rows.map(([topic, partition, offset, metadata]) => ({
     topic,

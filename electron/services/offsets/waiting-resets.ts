@@ -10,19 +10,19 @@ import { watchValue } from '../watch.ts'
 /** Time between two checks for members. */
 const CHECK_INTERVAL_MS = 1_000
 
-/** Maximum number of results that are kept for pages that open later. */
+/** Maximum number of results that are kept, so that the UI can show a result after the reset has ended. */
 const MAX_RESULTS = 100
 
 type WaitingState =
   ReturnType<AppServices['offsets']['waiting']> extends AsyncIterable<infer State> ? State : never
 
-interface GroupAddress {
+interface GroupKey {
   readonly connectionId: ConnectionId
   readonly groupId: string
 }
 
 /** How to reset one group. */
-export interface WaitingReset extends GroupAddress {
+export interface WaitingReset extends GroupKey {
   /** Null when the group cannot be described at the moment. */
   readonly countMembers: (signal: AbortSignal) => Promise<number | null>
   /** @throws AppError, with the Kafka error NON_EMPTY_GROUP if a member has joined. */
@@ -43,7 +43,7 @@ export class WaitingResets {
     this.#clock = options.clock
   }
 
-  watch(group: GroupAddress, signal: AbortSignal): AsyncIterable<WaitingState> {
+  watch(group: GroupKey, signal: AbortSignal): AsyncIterable<WaitingState> {
     return watchValue(
       () => this.#states.get(keyOf(group)) ?? NONE,
       (listener) => {
@@ -68,7 +68,7 @@ export class WaitingResets {
   }
 
   /** Has no effect if the group has no waiting change. */
-  stop(group: GroupAddress): void {
+  stop(group: GroupKey): void {
     const key = keyOf(group)
     const id = this.#jobIds.get(key)
     if (id === undefined) return
@@ -119,7 +119,7 @@ export class WaitingResets {
   }
 
   #set(key: string, state: WaitingState): void {
-    this.#states.delete(key) // moves the entry to the end
+    this.#states.delete(key) // re-inserting the entry marks it as the newest
     this.#states.set(key, state)
     for (const [oldest, { state: old }] of this.#states) {
       if (this.#states.size <= MAX_RESULTS) break
@@ -147,6 +147,6 @@ function summaryOf({ partitions }: OffsetsResult): string {
     : `Offsets of ${failedCount} of ${total} were not reset.`
 }
 
-function keyOf({ connectionId, groupId }: GroupAddress): string {
+function keyOf({ connectionId, groupId }: GroupKey): string {
   return `${connectionId}/${groupId}`
 }

@@ -60,11 +60,11 @@ function createProblemDescriber(
   versions: readonly CheckedVersion[],
 ): (problem: VersionProblem) => CompatibilityProblem {
   const problemsByKey = new Map<string, CompatibilityProblem>()
-  const parts = new Map<ResolvedSchema, ParsedJsonText | null>()
-  const partsOf = (schema: ResolvedSchema | undefined) => {
+  const parsedTextCache = new Map<ResolvedSchema, ParsedJsonText | null>()
+  const parsedTextOf = (schema: ResolvedSchema | undefined) => {
     if (schema === undefined || schema.type === 'PROTOBUF') return null
-    const parsedText = parts.get(schema) ?? tryParseJsonText(schema.text)
-    parts.set(schema, parsedText)
+    const parsedText = parsedTextCache.get(schema) ?? tryParseJsonText(schema.text)
+    parsedTextCache.set(schema, parsedText)
     return parsedText
   }
   return (problem) => {
@@ -73,7 +73,7 @@ function createProblemDescriber(
     const cachedProblem = problemsByKey.get(key)
     if (cachedProblem !== undefined) return cachedProblem
     const registered = versions.find((one) => one.version === version)
-    const [draftParts, registeredParts] = [partsOf(draft), partsOf(registered)]
+    const [draftParts, registeredParts] = [parsedTextOf(draft), parsedTextOf(registered)]
     const isAvro = draft.type === 'AVRO' && registered?.type === 'AVRO'
     const result: CompatibilityProblem = {
       version,

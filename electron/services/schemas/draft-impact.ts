@@ -1,4 +1,7 @@
-/** Decodes existing records with a draft schema, and reports the fields that it drops, adds or cannot fill. */
+/**
+ * Decodes existing records with a draft schema, and reports the fields that are dropped, filled with a default, missing
+ * or misread.
+ */
 import { parseExactJson } from '#broker/serde/exact-json'
 import { openSchemaCodec } from '#broker/serde/open-schema-codec'
 import { PayloadError } from '#broker/serde/payload-error'
@@ -37,8 +40,8 @@ export class ImpactCounter {
   /** Keyed by writer schema id. A string value explains why these records cannot be read. */
   readonly #comparisons = new Map<SchemaKey | null, Comparison | string>()
   readonly #fields = new Map<string, FieldEffect>()
-  #readRecords = 0
-  #failedRecords = 0
+  #readCount = 0
+  #failedCount = 0
   #failure: string | null = null
 
   constructor(draft: SchemaText, decoders: Pick<SchemaDecoders, 'load'>) {
@@ -50,7 +53,7 @@ export class ImpactCounter {
   async add({ schemaKey, bytes }: RecordPayload): Promise<void> {
     const comparison = this.#comparisons.get(schemaKey) ?? (await this.#compare(schemaKey))
     this.#comparisons.set(schemaKey, comparison)
-    this.#readRecords += 1
+    this.#readCount += 1
     if (typeof comparison === 'string') {
       this.#fail(comparison)
       return
@@ -66,22 +69,22 @@ export class ImpactCounter {
 
   /** Fields with the most serious effect come first. */
   result(topics: readonly string[]): DraftImpact {
-    const order = ['unfillable', 'misread', 'lost', 'defaulted']
+    const order = ['missingWithoutDefault', 'misread', 'lost', 'defaulted']
     return {
       topics: [...topics],
-      readRecords: this.#readRecords,
-      failedRecords: this.#failedRecords,
+      readCount: this.#readCount,
+      failedCount: this.#failedCount,
       failure: this.#failure,
       fields: [...this.#fields.values()].sort((a, b) => order.indexOf(a.effect) - order.indexOf(b.effect)),
     }
   }
 
   #fail(reason: string): void {
-    this.#failedRecords += 1
+    this.#failedCount += 1
     this.#failure ??= reason
   }
 
-  /** Returns the reason when no record of this schema can be read. */
+  /** Compares a writer schema with the draft. Returns an error message if none of its records can be read. */
   async #compare(key: SchemaKey | null): Promise<Comparison | string> {
     const draft = this.#draft
     if (key === null)
@@ -95,7 +98,7 @@ export class ImpactCounter {
       return `The records have a schema of the type ${schema.type}, and the draft has the type ${draft.type}.`
     const changes = compareFields(listFields(schema), this.#draftFields)
     const pathsWith = (wanted: string) =>
-      withoutInner(changes.filter(({ change }) => change === wanted).map(({ path }) => path))
+      withoutNestedPaths(changes.filter(({ change }) => change === wanted).map(({ path }) => path))
     const addedPaths = new Set(pathsWith('added'))
     const fields = {
       lost: pathsWith('removed'),
@@ -125,7 +128,7 @@ export class ImpactCounter {
     for (const { path, defaultValue, isRequired } of added) {
       const isInRecord = !path.includes('.') || isObject(valueAt(value, path.slice(0, path.lastIndexOf('.'))))
       if (!isInRecord || valueAt(value, path) !== undefined) continue
-      if (isRequired) this.#count({ path, effect: 'unfillable', example: null })
+      if (isRequired) this.#count({ path, effect: 'missingWithoutDefault', example: null })
       else if (defaultValue !== null) this.#count({ path, effect: 'defaulted', example: defaultValue })
     }
   }
@@ -157,7 +160,7 @@ function compareJson(draft: SchemaCodec, fields: Pick<Comparison, 'lost' | 'adde
 }
 
 /** Removes fields that are nested in another listed field. */
-function withoutInner(paths: readonly string[]): readonly string[] {
+function withoutNestedPaths(paths: readonly string[]): readonly string[] {
   const all = new Set(paths)
   return paths.filter((path) => {
     for (let end = path.lastIndexOf('.'); end > 0; end = path.lastIndexOf('.', end - 1))

@@ -2,7 +2,7 @@
 import { type KafkaClient, readRecord } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { Random } from '#broker/base/random'
-import type { GroupBehind } from '#contract/schemas'
+import type { LaggingGroup } from '#contract/schemas'
 import { GroupId } from '#contract/values'
 import { type GroupWithOffsets, lagAt, readGroupsWithOffsets } from '../group-offsets.ts'
 import { inParallel } from '../in-parallel.ts'
@@ -17,7 +17,7 @@ const MAX_PARALLEL_READS = 8
 /** Maximum time to read one record. A record that cannot be read is left out of the estimate. */
 const READ_TIMEOUT_MS = 3_000
 
-export interface GroupsBehindOptions extends TopicUses {
+export interface LaggingGroupsOptions extends TopicUses {
   readonly client: KafkaClient
   readonly runtime: { readonly clock: Clock; readonly random: Random }
   readonly signal: AbortSignal
@@ -31,7 +31,7 @@ interface GroupLag {
 }
 
 /** The groups with the highest lag come first. */
-export async function readGroupsBehind(options: GroupsBehindOptions): Promise<GroupBehind[]> {
+export async function readLaggingGroups(options: LaggingGroupsOptions): Promise<LaggingGroup[]> {
   const { client, topics, signal } = options
   if (topics.length === 0) return []
   const { groups } = await client.admin.listGroups({ signal })
@@ -44,7 +44,7 @@ export async function readGroupsBehind(options: GroupsBehindOptions): Promise<Gr
   const samples = await inParallel(
     planSamples(lags.flatMap(({ ranges }) => ranges)),
     MAX_PARALLEL_READS,
-    (place) => readSample(place, options),
+    (recordPosition) => readSample(recordPosition, options),
   )
   return lags
     .toSorted((a, b) => b.lagRecords - a.lagRecords)
@@ -59,7 +59,7 @@ export async function readGroupsBehind(options: GroupsBehindOptions): Promise<Gr
 /** Returns one entry for each group and topic with unread records. */
 async function readLags(
   groups: readonly GroupWithOffsets[],
-  { client, topics, signal }: GroupsBehindOptions,
+  { client, topics, signal }: LaggingGroupsOptions,
 ): Promise<readonly GroupLag[]> {
   const groupTopics = groups.flatMap(({ group, offsets }) =>
     topics.map((topic) => ({ group, topic, offsets: offsets.filter((one) => one.topic === topic) })),
@@ -84,19 +84,19 @@ async function readLags(
 
 /** The version is null if the record does not use this subject, or if there is no record at the offset. */
 async function readSample(
-  place: Omit<Sample, 'version'>,
-  { client, runtime, part, versionsByKey, signal }: GroupsBehindOptions,
+  recordPosition: Omit<Sample, 'version'>,
+  { client, runtime, part, versionsByKey, signal }: LaggingGroupsOptions,
 ): Promise<Sample> {
-  const address = { ...place, topicId: null }
+  const address = { ...recordPosition, topicId: null }
   const found = await readRecord(client, address, { runtime, signal, timeoutMs: READ_TIMEOUT_MS }).catch(
     (error: unknown) => {
       if (signal.aborted) throw error
       return null
     },
   )
-  if (found === null) return { ...place, version: null }
+  if (found === null) return { ...recordPosition, version: null }
   const [version = null] = payloadsOf(found.record, part).flatMap(({ schemaKey }) =>
     schemaKey === null ? [] : (versionsByKey.get(schemaKey) ?? []),
   )
-  return { ...place, version }
+  return { ...recordPosition, version }
 }

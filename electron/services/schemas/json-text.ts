@@ -1,7 +1,7 @@
 /** Parses JSON and records the position of each value or of the syntax error. */
 import type { TextPosition } from '#contract/schemas'
 
-/** Maximum number of nested objects and arrays. */
+/** Maximum nesting depth of objects and arrays. */
 const MAX_DEPTH = 500
 
 /** A value in a JSON text. */
@@ -48,7 +48,8 @@ class Parser {
   readValue(depth: number): JsonNode {
     this.#match(WHITE_SPACE)
     const start = this.#offset
-    if (depth > MAX_DEPTH) this.#fail(`At most ${MAX_DEPTH} nested objects and arrays are possible.`)
+    if (depth > MAX_DEPTH)
+      this.#fail(`Objects and arrays must not be nested more than ${MAX_DEPTH} levels deep.`)
     const first = this.#text[start]
     if (first === '{' || first === '[') {
       const children = first === '{' ? this.#readMembers(depth) : this.#readItems(depth)

@@ -74,7 +74,7 @@ export function translateAvroPath(
 /** The path of a problem in the reader schema. */
 export function problemSteps({ type, path }: Pick<VersionProblem, 'type' | 'path'>): readonly string[] {
   const steps = pointerSteps(path)
-  // The last step is an index into the writer's union, so it may not exist in the reader schema.
+  // The last step is an index into the writer's union, so it might not exist in the reader schema.
   return type === 'MISSING_UNION_BRANCH' && /^\d+$/.test(steps.at(-1) ?? '') ? steps.slice(0, -1) : steps
 }
 

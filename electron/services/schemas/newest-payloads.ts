@@ -15,7 +15,7 @@ const FETCH_WAIT_MS = 100
 const MAX_FAILING_MS = 5_000
 
 /** Maximum size of the payloads in one chunk. A single payload can be larger. */
-const MAX_PART_BYTES = 8 * MIB
+const MAX_CHUNK_BYTES = 8 * MIB
 
 /** The key or value of a record. */
 export interface RecordPayload {
@@ -53,7 +53,7 @@ export async function* readNewestPayloads(
     { signal },
   )
   const nonEmptyRanges = plan.ranges.filter(({ from, to }) => to > from)
-  const share = Math.max(1, Math.floor(recordCount / Math.max(1, nonEmptyRanges.length)))
+  const recordsPerPartition = Math.max(1, Math.floor(recordCount / Math.max(1, nonEmptyRanges.length)))
   const changes = new ChangeNotifier()
   const reader = new RecordReader(client, {
     runtime,
@@ -72,13 +72,16 @@ export async function* readNewestPayloads(
     nonEmptyRanges
       .slice(0, recordCount)
       .map(({ partition, from, to }) =>
-        reader.open({ topic, partition }, { offset: Math.max(from, to - share), endOffset: to }),
+        reader.open(
+          { topic, partition },
+          { offset: Math.max(from, to - recordsPerPartition), endOffset: to },
+        ),
       ),
   )
   try {
     while (openReaders.size > 0) {
       reader.advance()
-      const part = readPart(openReaders, options.part)
+      const part = readChunk(openReaders, options.part)
       if (part.length > 0) yield part
       else if (openReaders.size > 0) await changes.wait(runtime.clock, MAX_FAILING_MS, signal)
       signal.throwIfAborted()
@@ -91,7 +94,7 @@ export async function* readNewestPayloads(
 type Partitions = Set<ReturnType<RecordReader['open']>>
 
 /** Reads the records that have arrived. Removes partitions that are read completely. */
-function readPart(open: Partitions, part: PayloadPart | null): readonly RecordPayload[] {
+function readChunk(open: Partitions, part: PayloadPart | null): readonly RecordPayload[] {
   const payloads: RecordPayload[] = []
   let sizeBytes = 0
   for (const partition of open) {
@@ -100,10 +103,10 @@ function readPart(open: Partitions, part: PayloadPart | null): readonly RecordPa
         payloads.push(payload)
         sizeBytes += payload.bytes.length
       }
-      return sizeBytes < MAX_PART_BYTES
+      return sizeBytes < MAX_CHUNK_BYTES
     })
     if (partition.isAtEnd) open.delete(partition)
-    if (sizeBytes >= MAX_PART_BYTES) break
+    if (sizeBytes >= MAX_CHUNK_BYTES) break
   }
   return payloads
 }

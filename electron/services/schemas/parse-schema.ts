@@ -14,7 +14,10 @@ export interface ResolvedSchema {
   readonly parsed: ParsedSchema
 }
 
-/** Registered schemas never change. They are parsed once while they are in the cache of the reader. */
+/**
+ * Caches parsed schemas, because registered schemas never change. An entry lives as long as the `RegistryReader` caches
+ * its schema.
+ */
 const resolvedSchemas = new WeakMap<object, ResolvedSchema>()
 
 type SchemaSource = Pick<SchemaText, 'type' | 'text'> & {

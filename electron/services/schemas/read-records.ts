@@ -29,7 +29,7 @@ export async function* readImpact(
   { client, topics, part, versionsByKey, recordCount, signal }: ImpactRead,
 ): AsyncGenerator<DraftImpact> {
   const { clock } = systemRuntime
-  let shownMs = clock.monotonicMs()
+  let lastYieldedAtMs = clock.monotonicMs()
   for (const topic of topics) {
     const chunks = readNewestPayloads({
       client,
@@ -41,18 +41,18 @@ export async function* readImpact(
     })
     for await (const chunk of chunks)
       for (const payload of chunk) {
-        const isOwn = payload.schemaKey !== null && versionsByKey.has(payload.schemaKey)
-        if (part === null && !isOwn) continue
+        const usesSubject = payload.schemaKey !== null && versionsByKey.has(payload.schemaKey)
+        if (part === null && !usesSubject) continue
         await counter.add(payload)
-        if (clock.monotonicMs() - shownMs < RESULT_INTERVAL_MS) continue
+        if (clock.monotonicMs() - lastYieldedAtMs < RESULT_INTERVAL_MS) continue
         yield counter.result(topics)
-        shownMs = clock.monotonicMs()
+        lastYieldedAtMs = clock.monotonicMs()
       }
   }
   yield counter.result(topics)
 }
 
-/** Returns the values that are JSON, or that have a registered schema. @throws AppError not-found without such a value. */
+/** Returns the values that are JSON, or that have a registered schema. @throws AppError not-found if there are none. */
 export async function readSampleValues(
   decoders: SchemaDecoders | null,
   options: { readonly client: KafkaClient; readonly topic: string; readonly signal: AbortSignal },
@@ -75,7 +75,7 @@ export async function readSampleValues(
         const text = await decode(schemaKey, bytes)
         if (text !== null) values.push(parseExactJson(text))
       } catch (error) {
-        // Other values can still be used.
+        // Skip a value that cannot be decoded.
         if (!(error instanceof PayloadError || error instanceof InvalidSchemaError)) throw error
       }
     }

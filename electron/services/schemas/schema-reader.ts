@@ -65,7 +65,7 @@ export function createSchemaReader(clientFor: (address: ClusterAddress) => Kafka
       const uses = await findTopicUses(input.subject, { client, reader, signal })
       yield* readImpact(counter, { ...uses, client, recordCount: input.recordCount, signal })
     },
-    sample: async ({ input, ...address }, { signal }) => {
+    inferSchema: async ({ input, ...address }, { signal }) => {
       const client = clientFor(address)
       const values = await readSampleValues(decodersFor(address), { client, topic: input.topic, signal })
       const text = schemaFromValues(values, { name: input.topic, type: input.type })

@@ -17,7 +17,7 @@ export interface SchemaCall<Name extends Method> extends ClusterAddress {
 }
 
 const inputOf = <Name extends Method>(_name: Name) => z.custom<SchemaCall<Name>>()
-const { details, search, versions, compare, usage, check, impact, sample } = schemas
+const { details, search, versions, compare, usage, check, impact, inferSchema } = schemas
 
 export const schemasContract = {
   schemas: {
@@ -28,6 +28,6 @@ export const schemasContract = {
     usage: query({ ...usage, input: inputOf('usage') }),
     check: query({ ...check, input: inputOf('check') }),
     impact: stream({ ...impact, input: inputOf('impact') }),
-    sample: query({ ...sample, input: inputOf('sample') }),
+    inferSchema: query({ ...inferSchema, input: inputOf('inferSchema') }),
   },
 } as const

@@ -41,6 +41,6 @@ export function createSchemasService(
     check: async (input, context) => (await client()).check(withAddress(input), context),
     impact: (input, context) =>
       thread.stream(context, ({ schemas }) => schemas.impact(withAddress(input), context)),
-    sample: async (input, context) => (await client()).sample(withAddress(input), context),
+    inferSchema: async (input, context) => (await client()).inferSchema(withAddress(input), context),
   }
 }

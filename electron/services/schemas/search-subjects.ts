@@ -29,7 +29,7 @@ export async function searchSubjects(
   const matchesBySubject = new Map(byId.map((one) => [one.subject, one]))
   for (const schema of latest) {
     if (matchesBySubject.size >= MAX_FOUND) break
-    // Most schemas do not contain the text, so they are not parsed.
+    // A substring check first avoids parsing most schemas.
     if (matchesBySubject.has(schema.subject) || !schema.text.toLowerCase().includes(searchText)) continue
     const match = await findField(reader, schema, searchText)
     if (match !== null) matchesBySubject.set(schema.subject, { subject: schema.subject, match })

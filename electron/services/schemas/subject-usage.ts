@@ -4,7 +4,7 @@ import { AppError } from '#contract/errors'
 import type { schemas } from '#contract/schemas'
 import { inParallel } from '../in-parallel.ts'
 import { orNull, type RegistryReader } from '../registry-reader.ts'
-import { type GroupsBehindOptions, readGroupsBehind } from './groups-behind.ts'
+import { type LaggingGroupsOptions, readLaggingGroups } from './groups-behind.ts'
 import { findTopicUses } from './topic-uses.ts'
 
 /** Maximum number of parallel requests for references. */
@@ -12,7 +12,7 @@ const MAX_PARALLEL_REQUESTS = 8
 
 type Usage = z.output<typeof schemas.usage.output>
 
-export interface UsageOptions extends Pick<GroupsBehindOptions, 'client' | 'runtime' | 'signal'> {
+export interface UsageOptions extends Pick<LaggingGroupsOptions, 'client' | 'runtime' | 'signal'> {
   readonly reader: RegistryReader
 }
 
@@ -34,13 +34,13 @@ export async function readUsage(subject: string, options: UsageOptions): Promise
     references: [...references],
     referencedBy,
     topics: [...uses.topics],
-    groups: await readGroupsBehind({ ...options, ...uses }),
+    groups: await readLaggingGroups({ ...options, ...uses }),
   }
 }
 
 const SubjectVersions = z.array(z.object({ subject: z.string(), version: z.number().int() }))
 
-/** The versions that refer to one of the versions of a subject, in alphabetical order. */
+/** Returns the schemas that refer to any of these versions, sorted by subject. */
 async function readReferencedBy(
   reader: RegistryReader,
   wanted: { readonly subject: string; readonly versions: readonly number[]; readonly signal: AbortSignal },

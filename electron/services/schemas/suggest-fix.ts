@@ -11,7 +11,7 @@ import type { JsonNode } from './json-text.ts'
 import { positionAt, stringAt } from './json-text.ts'
 import { nodeAt, type ParsedJsonText, problemSteps, translateAvroPath } from './locate-problem.ts'
 
-/** Drafts above this size have no suggestions, because each suggestion is checked. */
+/** Larger drafts get no suggestions, because verifying a suggestion parses the whole draft again. */
 const MAX_CHARACTERS = 100_000
 
 /** Replaces the characters between two offsets. */
@@ -55,7 +55,7 @@ function findReplacement(problem: VersionProblem, { draft, registered }: AvroTex
   return null
 }
 
-/** Adds a default to a field. For types without a simple default, the field also accepts null. */
+/** Adds a default to a field. If its type has no simple default, makes the field nullable with the default null. */
 function addDefault(draft: ParsedJsonText, field: JsonNode): Replacement | null {
   const name = stringAt(draft.text, field.children?.get('name'))
   const type = field.children?.get('type')

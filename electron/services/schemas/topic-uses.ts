@@ -14,7 +14,7 @@ const MAX_PARALLEL_TOPICS = 8
 /** Topics that are not read in this time are left out. */
 const SAMPLE_TIMEOUT_MS = 3_000
 
-/** All subjects share one sample. It is taken again after this time. */
+/** The sampled schema ids of all topics are cached for this time, and shared by all subjects. */
 const SAMPLE_LIFETIME_MS = 60_000
 
 export interface TopicUses {
@@ -28,7 +28,10 @@ export interface TopicUses {
   readonly versionsByKey: ReadonlyMap<SchemaKey, number>
 }
 
-/** RecordNameStrategy leaves no trace in the name, so its topics are found by the schema ids of their newest records. */
+/**
+ * With RecordNameStrategy, the subject name contains no topic. The topics are then found by the schema ids in their
+ * newest records.
+ */
 export async function findTopicUses(
   subject: string,
   {
@@ -42,15 +45,16 @@ export async function findTopicUses(
   for (const { id, guid, version } of await reader.versions(subject, numbers))
     versionsByKey.set(id, version).set(guid ?? id, version)
   const part = subject.endsWith('-key') ? 'key' : subject.endsWith('-value') ? 'value' : null
-  const named = (await topicsBySubject(client, [subject], signal))(subject)
-  if (named.length > 0 || part !== null || numbers.length === 0) return { topics: named, part, versionsByKey }
+  const topicsInName = (await topicsBySubject(client, [subject], signal))(subject)
+  if (topicsInName.length > 0 || part !== null || numbers.length === 0)
+    return { topics: topicsInName, part, versionsByKey }
   const topics = (await sampleOf(client))
     .filter(({ schemaKeys }) => schemaKeys.some((key) => versionsByKey.has(key)))
     .map(({ topic }) => topic)
   return { topics, part, versionsByKey }
 }
 
-/** Finds the topics that these subjects name: TopicNameStrategy and TopicRecordNameStrategy. */
+/** Maps each subject to the topic in its name (TopicNameStrategy or TopicRecordNameStrategy), if that topic exists. */
 export async function topicsBySubject(
   client: KafkaClient,
   subjects: readonly string[],

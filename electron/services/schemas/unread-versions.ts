@@ -49,8 +49,8 @@ export function planSamples(ranges: readonly UnreadRange[]): readonly Omit<Sampl
 }
 
 /**
- * A sample represents the records up to the next sample. Returns the newest version first. The numbers add up to the
- * lag if all samples have a version.
+ * Assumes that all records between two samples have the version of the earlier one. Returns the newest version first.
+ * The numbers add up to the lag if all samples have a version.
  */
 export function estimateVersions(
   { ranges, lagRecords }: { readonly ranges: readonly UnreadRange[]; readonly lagRecords: number },

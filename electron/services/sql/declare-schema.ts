@@ -49,7 +49,7 @@ const JsonSchema = z
   })
   .partial()
 
-/** Does not follow `$ref` and combinations such as `oneOf`. These fields are text. */
+/** Does not follow `$ref` and combinations such as `oneOf`. Such fields get the type VARCHAR. */
 function declareJson(shape: Shape | null, schema: unknown, depth: number): void {
   if (shape === null || depth >= MAX_TYPED_DEPTH) return
   const { type, format, properties, items } = JsonSchema.safeParse(schema).data ?? {}

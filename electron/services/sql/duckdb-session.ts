@@ -4,7 +4,9 @@ import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import { quoteText } from '#contract/sql-text'
 
-/** DuckDB ignores an interrupt before the start of a statement, so it is repeated. */
+/**
+ * DuckDB ignores an interrupt that arrives before a statement starts, so the interrupt is repeated at this interval.
+ */
 const INTERRUPT_INTERVAL_MS = 20
 
 export interface SessionOptions {

@@ -22,7 +22,7 @@ export interface SqlLimits {
   readonly memoryBytes: number
   /** Applies separately to the records of a topic, to spilled data, and to the result. */
   readonly diskBytes: number
-  /** Size of all snapshots. With 0, no snapshots are created. */
+  /** Maximum total size of all snapshots. With 0, no snapshots are created. */
   readonly snapshotBytes: number
   readonly resultRows: number
   /** Time limit for the statement. It starts after the topics are read. */
@@ -61,7 +61,7 @@ export interface RunCall extends EngineSettings {
   readonly resultFile: string
   /** Keyed by view name. */
   readonly sources: Readonly<Record<string, TopicSource | RowSource>>
-  /** Replace tables with views, and relative paths with absolute paths. */
+  /** Text edits that replace table names with view names, and relative paths with absolute paths. */
   readonly edits: readonly SqlSpan[]
 }
 

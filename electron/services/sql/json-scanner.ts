@@ -26,7 +26,7 @@ const MAX_DEPTH = 200
  * doubles.
  */
 const FIRST_PATTERN_SCANS = 256
-/** Limits the memory for backtracking. */
+/** Larger values skip the fast-path regular expression, whose backtracking would need too much memory. */
 const MAX_MATCHED_BYTES = 64 * 1024
 const MAX_TIME_LENGTH = 35
 const NUMBER = /^-?(0|[1-9]\d*)(?:\.(\d+))?(?:[eE]([+-]?\d+))?$/
@@ -44,7 +44,7 @@ export class JsonScanner {
   #scanCount = 0
   #nextPatternCount = FIRST_PATTERN_SCANS
   #bytes: Buffer = Buffer.alloc(0)
-  /** Starts and ends of the numbers that need quotes. */
+  /** The start and end positions of numbers that must be quoted, so that DuckDB does not round them. */
   #quotes: number[] = []
   #hasLineBreaks = false
   #isValid: boolean | null = null
@@ -80,10 +80,10 @@ export class JsonScanner {
   }
 
   /**
-   * Validates the whole value before it changes an inferred type. Such changes are rare, so few values are parsed
-   * twice.
+   * Returns true if the whole value is valid JSON. Only a valid value is allowed to change an inferred type. Such
+   * changes are rare, so few values are parsed twice.
    */
-  #mayChangeShape(): boolean {
+  #isValidJson(): boolean {
     if (this.#isValid !== null) return this.#isValid
     try {
       JSON.parse(this.#bytes.toString())
@@ -94,8 +94,8 @@ export class JsonScanner {
     return this.#isValid
   }
 
-  #mark(shape: Shape | null, kinds: number): void {
-    if (shape !== null && (shape.kinds & kinds) !== kinds && this.#mayChangeShape()) shape.kinds |= kinds
+  #addKinds(shape: Shape | null, kinds: number): void {
+    if (shape !== null && (shape.kinds & kinds) !== kinds && this.#isValidJson()) shape.kinds |= kinds
   }
 
   #skipSpace(start: number): number {
@@ -123,14 +123,14 @@ export class JsonScanner {
     if (byte === OPEN_OBJECT) return this.#object(start, shape, depth)
     if (byte === OPEN_LIST) return this.#list(start, shape, depth)
     if (hasText(this.#bytes, start, 'null')) return start + 4
-    this.#mark(shape, Kind.boolean)
+    this.#addKinds(shape, Kind.boolean)
     if (hasText(this.#bytes, start, 'true')) return start + 4
     return hasText(this.#bytes, start, 'false') ? start + 5 : INVALID
   }
 
   #object(start: number, shape: Shape | null, depth: number): number {
     const bytes = this.#bytes
-    this.#mark(shape, Kind.object)
+    this.#addKinds(shape, Kind.object)
     let at = this.#skipSpace(start + 1)
     if (bytes[at] === CLOSE_OBJECT) return at + 1
     for (let index = 0; bytes[at] === QUOTE; index++) {
@@ -155,13 +155,12 @@ export class JsonScanner {
     if (shape.hint === 'map') return itemsOf(shape)
     const name = String(JSON.parse(this.#bytes.toString('utf8', start, end)))
     return (
-      shape.fields.find((field) => field.name === name) ??
-      (this.#mayChangeShape() ? fieldOf(shape, name) : null)
+      shape.fields.find((field) => field.name === name) ?? (this.#isValidJson() ? fieldOf(shape, name) : null)
     )
   }
 
   #list(start: number, shape: Shape | null, depth: number): number {
-    this.#mark(shape, Kind.list)
+    this.#addKinds(shape, Kind.list)
     const items = shape === null || depth >= MAX_TYPED_DEPTH ? null : itemsOf(shape)
     let at = this.#skipSpace(start + 1)
     if (this.#bytes[at] === CLOSE_LIST) return at + 1
@@ -182,7 +181,7 @@ export class JsonScanner {
     if (point === first || end === point + 1 || (bytes[first] === ZERO && point > first + 1)) return INVALID
     const hasExponent = bytes[end] === 0x65 || bytes[end] === 0x45
     if (!hasExponent && end - first <= DOUBLE_DIGITS) {
-      this.#mark(shape, end === point ? Kind.integer : Kind.fraction)
+      this.#addKinds(shape, end === point ? Kind.integer : Kind.fraction)
       if (shape !== null) widen(shape, point - first, end - point - 1)
       return end
     }
@@ -200,16 +199,16 @@ export class JsonScanner {
     if (fraction === '' && exponent === '')
       kinds = fitsInt64(whole, text.startsWith('-')) ? Kind.integer : Kind.hugeInteger
     if (significantDigits(String(Number(text))) !== significantDigits(text)) kinds |= Kind.exact
-    this.#mark(shape, kinds)
+    this.#addKinds(shape, kinds)
     if (shape !== null) widen(shape, whole.length + Number(exponent), fraction.length - Number(exponent))
     return kinds
   }
 
   #addText(shape: Shape, start: number, end: number): void {
     const text = end - start > MAX_TIME_LENGTH ? '' : this.#bytes.toString('latin1', start, end)
-    if (shape.hint !== 'number') this.#mark(shape, timeKinds(text))
-    else if (/^(NaN|-?Infinity)$/.test(text)) this.#mark(shape, Kind.fraction)
-    else if (this.#addNumber(shape, text) === 0) this.#mark(shape, Kind.text)
+    if (shape.hint !== 'number') this.#addKinds(shape, timeKinds(text))
+    else if (/^(NaN|-?Infinity)$/.test(text)) this.#addKinds(shape, Kind.fraction)
+    else if (this.#addNumber(shape, text) === 0) this.#addKinds(shape, Kind.text)
   }
 }
 

@@ -307,7 +307,7 @@ export const KAFKA_TABLES: readonly KafkaTable[] = [
         ])
       note(
         listing.state === 'denied'
-          ? 'The user of the connection may not list ACLs.'
+          ? 'The user of the connection is not allowed to list ACLs.'
           : 'The cluster has no authorizer.',
       )
       return []

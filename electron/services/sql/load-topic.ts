@@ -32,7 +32,7 @@ export interface TopicLoad extends TopicReader {
   readonly snapshots: SnapshotStore
   readonly workFolder: string
   readonly limits: SqlLimits
-  /** Receives the records and bytes that were read from Kafka. */
+  /** Counters for the records and bytes that are read from Kafka. */
   readonly totals: { readRecords: number; readBytes: number }
   readonly report: (progress: SqlProgress) => void
 }
@@ -54,9 +54,10 @@ export async function loadTopic(load: TopicLoad): Promise<LoadedTable> {
   const isLimitedToNewest = scope === 'newest' && countOffsets(plan.ranges) > NEWEST_RECORDS
   const { base, recordCount } = chooseRead(source, plan, snapshot)
   const needsValues = source.demand.fields?.length !== 0
-  const isWhole = recordCount >= countOffsets(plan.log) && plan.keys === null && needsValues
+  const readsWholeTopic = recordCount >= countOffsets(plan.log) && plan.keys === null && needsValues
   const canSave = load.limits.snapshotBytes > 0 && countOffsets(plan.log) > 0 && !isLimitedToNewest
-  if (canSave && (base !== null || isWhole)) return snapshotTable(topic, await refresh(load, plan.log, base))
+  if (canSave && (base !== null || readsWholeTopic))
+    return snapshotTable(topic, await refresh(load, plan.log, base))
 
   // The selected records may lack some fields, so also infer columns from the newest records.
   const sample = needsValues ? await sampleContent(load, plan.log) : emptyContent()
@@ -82,7 +83,10 @@ export async function loadTopic(load: TopicLoad): Promise<LoadedTable> {
   }
 }
 
-/** Returns the snapshot as `base` if refreshing it reads no more records than a direct scan. */
+/**
+ * Chooses between refreshing the snapshot and scanning the topic directly, whichever reads fewer records. `base` is the
+ * snapshot to refresh, or null for a direct scan.
+ */
 export function chooseRead(
   source: TopicSource,
   plan: ScanPlan,
@@ -172,7 +176,8 @@ async function readToFiles(load: TopicLoad, read: FileRead): Promise<string[]> {
   )
   const writer = new ParquetWriter({
     ...load,
-    selectOf: (part) => selectLines(read.hasText ? { ...content, textCount: 1 } : content, part, fields),
+    buildSelectSql: (part) =>
+      selectLines(read.hasText ? { ...content, textCount: 1 } : content, part, fields),
   })
   const lines = new RecordLines({
     ...load,

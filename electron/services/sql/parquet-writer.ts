@@ -1,6 +1,7 @@
 /**
- * Converts lines of JSON to Parquet files. DuckDB converts each part while the next part is read. The types are final only after
- * the last record, so the lines stay on disk, and a part with outdated types is converted again.
+ * Converts lines of JSON to Parquet files. The lines are split into files, called parts. DuckDB converts one part while
+ * the next is being written. Column types are inferred and can change until the last record, so the parts stay on disk
+ * and are converted again if a type changes.
  */
 import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'
@@ -14,8 +15,8 @@ import { OVER_LIMIT } from './sql-errors.ts'
 
 const MIN_PART_BYTES = 16 * MIB
 /** Minimum size of a part, as a fraction of all bytes written so far. 16 GiB then need about 50 files. */
-const MIN_PART_SHARE = 1 / 8
-/** Size of the rows that each thread of DuckDB collects before it writes them. */
+const MIN_PART_FRACTION = 1 / 8
+/** Target size of a Parquet row group. Each DuckDB thread buffers one row group in memory. */
 const ROW_GROUP_BYTES = 16 * MIB
 const MAX_ROW_GROUP_ROWS = 122_880
 
@@ -34,7 +35,7 @@ interface WriterOptions {
   readonly limits: SqlLimits
   readonly signal: AbortSignal
   /** Returns the query for the lines of a part, with the current types. */
-  readonly selectOf: (part: Pick<Part, 'file' | 'maxLineBytes'>) => string
+  readonly buildSelectSql: (part: Pick<Part, 'file' | 'maxLineBytes'>) => string
 }
 
 export class ParquetWriter {
@@ -58,7 +59,7 @@ export class ParquetWriter {
     part.sizeBytes += bytes.length
     part.lineCount += lineCount
     part.maxLineBytes = Math.max(part.maxLineBytes, bytes.length)
-    if (part.sizeBytes < Math.max(MIN_PART_BYTES, this.#sizeBytes * MIN_PART_SHARE)) return
+    if (part.sizeBytes < Math.max(MIN_PART_BYTES, this.#sizeBytes * MIN_PART_FRACTION)) return
     this.#current = null
     // `finish` repeats a failed conversion, and reports its error.
     this.#converting = this.#converting.then(() => this.#convert(part)).catch(() => {})
@@ -88,15 +89,15 @@ export class ParquetWriter {
   }
 
   async #convert(part: Part): Promise<void> {
-    const { session, selectOf, signal } = this.#options
-    const select = selectOf(part)
+    const { session, buildSelectSql, signal } = this.#options
+    const select = buildSelectSql(part)
     if (select === part.select) return
-    const groupRows = Math.min(
+    const rowsPerRowGroup = Math.min(
       MAX_ROW_GROUP_ROWS,
       1 + Math.floor((ROW_GROUP_BYTES * part.lineCount) / (part.sizeBytes + 1)),
     )
     await session.texts(
-      `COPY (${select}) TO ${quoteText(`${part.file}.parquet`)} (FORMAT parquet, ROW_GROUP_SIZE ${groupRows})`,
+      `COPY (${select}) TO ${quoteText(`${part.file}.parquet`)} (FORMAT parquet, ROW_GROUP_SIZE ${rowsPerRowGroup})`,
       AbortSignal.any([signal, this.#closing.signal]),
     )
     part.select = select

@@ -31,7 +31,7 @@ export interface TableUse {
 export interface Demand {
   readonly conditions: readonly Condition<string>[]
   readonly limit?: number | undefined
-  /** The lower-case names of the value fields that the statement may use. Null for all fields. */
+  /** The lower-case names of the value fields that the statement might use. Null for all fields. */
   readonly fields: readonly string[] | null
   /** The character offset of the last condition or the LIMIT in the original statement. */
   readonly textOffset?: number | undefined
@@ -150,7 +150,7 @@ async function demandOf(
   }
 }
 
-/** DuckDB lists its functions slowly. */
+/** Caches the names of scalar functions, because `duckdb_functions()` is slow. */
 const scalarFunctions = new WeakMap<DuckDbSession, readonly string[]>()
 
 async function areScalar(names: readonly string[], { session, signal }: Parser): Promise<boolean> {
@@ -163,8 +163,8 @@ async function areScalar(names: readonly string[], { session, signal }: Parser):
 }
 
 /**
- * The allowed table functions. Others can reconfigure DuckDB or run further SQL. For example, `enable_logging` can end
- * the process.
+ * The allowed table functions. Others can reconfigure DuckDB or run further SQL. For example, `enable_logging` can
+ * crash the process.
  */
 const TABLE_FUNCTIONS =
   /^(range|generate_series|unnest|repeat|glob|json_(each|tree)|sniff_csv|read_(csv|json|ndjson|parquet|text|blob)\w*|parquet_(scan|schema|metadata)|duckdb_(functions|keywords|types)|pg_timezone_names)$/i

@@ -20,7 +20,8 @@ const MIN_RECORDS_FOR_SAMPLES = 10_000
  */
 const MAX_LATE_MINUTES = 5
 /**
- * Number of timestamps to sample at the start, middle and end of a range. It is skipped only if all exceed the bound.
+ * Number of timestamps to sample at the start, middle and end of a range. The range is skipped only if all samples are
+ * later than the upper bound on `_timestamp`.
  */
 const TIME_SAMPLES = 100
 
@@ -45,16 +46,16 @@ export async function planScan(
   access: TopicAccess,
   { conditions }: Pick<Demand, 'conditions'>,
 ): Promise<ScanPlan> {
-  const on = (column: string) => conditions.filter((condition) => condition.column === column)
+  const conditionsOn = (column: string) => conditions.filter((condition) => condition.column === column)
   const log = await offsetsFrom(access, { type: 'earliest' })
-  const times = boundsOf(on('_timestamp'))
+  const times = boundsOf(conditionsOn('_timestamp'))
   const timestampMs = times.from - 1
-  const offsets = boundsOf(on('_offset'))
-  const partitions = boundsOf(on('_partition'))
+  const offsets = boundsOf(conditionsOn('_offset'))
+  const partitions = boundsOf(conditionsOn('_partition'))
   const ranges = (timestampMs > 0 ? await offsetsFrom(access, { type: 'timestamp', timestampMs }) : log)
     .filter(({ partition }) => partition >= partitions.from && partition < partitions.to)
     .filter(({ partition }) =>
-      on('_partition').every(
+      conditionsOn('_partition').every(
         ({ operator, values }) => operator !== 'in' || values.includes(String(partition)),
       ),
     )
@@ -63,7 +64,7 @@ export async function planScan(
       from: Math.max(from, offsets.from),
       to: Math.min(to, offsets.to),
     }))
-  const keys = on('_key').find(({ operator }) => operator === 'in')?.values ?? null
+  const keys = conditionsOn('_key').find(({ operator }) => operator === 'in')?.values ?? null
   return skipOtherPartitions(
     access,
     await skipNewerRecords(access, { log, ranges, keys, notes: [] }, times.to),
@@ -101,7 +102,7 @@ async function skipNewerRecords(access: TopicAccess, plan: ScanPlan, untilMs: nu
     ...plan,
     ranges: plan.ranges.map((range) => ({ ...range, to: endOf(range) })),
     notes: [
-      `The read of ${access.topic} ended ${MAX_LATE_MINUTES} minutes after the time range, so it can miss records that arrived later. Write _timestamp::TIMESTAMP in the upper bound to read them too.`,
+      `The query read ${access.topic} only up to ${MAX_LATE_MINUTES} minutes past the time range, so it can miss records that arrived later. Write _timestamp::TIMESTAMP in the upper bound to read them too.`,
     ],
   }
 }

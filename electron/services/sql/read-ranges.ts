@@ -7,7 +7,7 @@ import { toAppError } from '../cluster-access.ts'
 
 const FETCH_WAIT_MS = 100
 export const MAX_FAILING_MS = 10_000
-/** After this many records, the thread handles other messages, such as a cancellation. */
+/** The read yields to the event loop after this many records, so that it can be cancelled. */
 const SLICE_RECORDS = 2_000
 /** Limits the memory for fetched records. */
 const MAX_OPEN_PARTITIONS = 32

@@ -28,7 +28,7 @@ export async function resolveTables(
   parsed: ParsedStatement,
   resolver: Resolver,
 ): Promise<{ readonly tables: ReadonlyMap<string, Table>; readonly edits: readonly SqlSpan[] }> {
-  // DuckDB checks whether a path is allowed.
+  // Paths need no check here, because DuckDB enforces `allowed_directories`.
   const pathOf = (file: string) =>
     quoteText(file.includes('://') ? file : path.resolve(resolver.filesFolder, file))
   const edits = parsed.files.map((file) => ({ ...file, text: pathOf(file.text) }))
@@ -63,13 +63,13 @@ async function findTable(use: TableUse, resolver: Resolver): Promise<Table> {
   const { services } = resolver
   const [first = '', ...rest] = use.names
   const connections =
-    rest.length === 0 || stateTable(use.names) !== undefined
+    rest.length === 0 || findKafkaTable(use.names) !== undefined
       ? []
       : await services.connections.list({}, resolver)
-  const other = findNamed(connections, first) ?? connections.find(({ id }) => id === first)
-  const connectionId = ConnectionId.parse(other?.id ?? resolver.connectionId)
-  const names = other === undefined ? use.names : rest
-  const state = stateTable(names)
+  const namedConnection = findNamed(connections, first) ?? connections.find(({ id }) => id === first)
+  const connectionId = ConnectionId.parse(namedConnection?.id ?? resolver.connectionId)
+  const names = namedConnection === undefined ? use.names : rest
+  const state = findKafkaTable(names)
   if (state !== undefined) return { connectionId, state }
   const name = names.join('.')
   const topics = await services.topics.list({ connectionId }, resolver)
@@ -79,7 +79,7 @@ async function findTable(use: TableUse, resolver: Resolver): Promise<Table> {
   const tableNames = [...topics.map((one) => one.name), ...KAFKA_TABLES.map((one) => `kafka.${one.name}`)]
   const suggestion =
     suggestName(name, tableNames) ||
-    (other === undefined
+    (namedConnection === undefined
       ? suggestName(
           first,
           connections.map((one) => one.name),
@@ -91,7 +91,7 @@ async function findTable(use: TableUse, resolver: Resolver): Promise<Table> {
   )
 }
 
-function stateTable([schema, name, more]: readonly string[]): KafkaTable | undefined {
+function findKafkaTable([schema, name, more]: readonly string[]): KafkaTable | undefined {
   return schema?.toLowerCase() === 'kafka' && more === undefined
     ? findNamed(KAFKA_TABLES, name ?? '')
     : undefined

@@ -14,18 +14,18 @@ import { bindParameters } from './parse-statement.ts'
 import { OVER_LIMIT, statementError } from './sql-errors.ts'
 import { selectRows } from './stored-result.ts'
 
-/** Each thread needs its own buffers within the memory limit. */
+/** More threads could exceed the memory limit, because each DuckDB thread has its own buffers. */
 const MAX_THREADS = 4
 const SIZE_CHECK_INTERVAL_MS = 250
 
-export interface RunParts extends Pick<TopicLoad, 'snapshots' | 'signal' | 'report'> {
+export interface RunDependencies extends Pick<TopicLoad, 'snapshots' | 'signal' | 'report'> {
   readonly readerFor: (source: TopicSource) => TopicReader
-  /** Receives the time for reading the topics. */
+  /** Called when all topics are loaded, with the number of records and the time that it took. */
   readonly onLoaded: (recordCount: number, elapsedMs: number) => void
   readonly onFirstRows: (rows: SqlRow[]) => void
 }
 
-export async function runStatement(call: RunCall, parts: RunParts): Promise<SqlResult> {
+export async function runStatement(call: RunCall, dependencies: RunDependencies): Promise<SqlResult> {
   const { limits } = call
   const { clock } = systemRuntime
   const workFolder = path.join(call.folder, 'work')
@@ -41,11 +41,11 @@ export async function runStatement(call: RunCall, parts: RunParts): Promise<SqlR
   })
   let result: SqlResult | undefined
   try {
-    await session.texts(`SET max_temp_directory_size = '${limits.diskBytes}B'`, parts.signal)
+    await session.texts(`SET max_temp_directory_size = '${limits.diskBytes}B'`, dependencies.signal)
     const startMs = clock.monotonicMs()
     const totals = { readRecords: 0, readBytes: 0 }
     const shared = {
-      ...parts,
+      ...dependencies,
       scope: call.scope,
       session,
       workFolder,
@@ -58,10 +58,10 @@ export async function runStatement(call: RunCall, parts: RunParts): Promise<SqlR
         view,
         'rows' in source
           ? loadRows(source, path.join(workFolder, view))
-          : await loadTopic({ ...shared, ...parts.readerFor(source) }),
+          : await loadTopic({ ...shared, ...dependencies.readerFor(source) }),
       )
-    parts.onLoaded(totals.readRecords, clock.monotonicMs() - startMs)
-    parts.report({ step: 'Running the query', doneRecords: 0, totalRecords: 0 })
+    dependencies.onLoaded(totals.readRecords, clock.monotonicMs() - startMs)
+    dependencies.report({ step: 'Running the query', doneRecords: 0, totalRecords: 0 })
     const times = [...tables.values()].flatMap(({ snapshotAtMs }) => snapshotAtMs ?? [])
     result = {
       ...(await execute(call, tables, shared)),
@@ -74,7 +74,7 @@ export async function runStatement(call: RunCall, parts: RunParts): Promise<SqlR
     session.close()
     const unusedFiles = result === undefined ? [call.resultFile, `${call.resultFile}.wal`] : []
     for (const file of [workFolder, ...unusedFiles]) fs.rmSync(file, { recursive: true, force: true })
-    parts.snapshots.shrinkTo(limits.snapshotBytes)
+    dependencies.snapshots.shrinkTo(limits.snapshotBytes)
   }
 }
 
@@ -96,7 +96,7 @@ function loadRows({ columns, rows, notes }: RowSource, file: string): LoadedTabl
 async function execute(
   call: RunCall,
   tables: ReadonlyMap<string, LoadedTable>,
-  { session, signal, onFirstRows }: RunParts & Pick<TopicLoad, 'session'>,
+  { session, signal, onFirstRows }: RunDependencies & Pick<TopicLoad, 'session'>,
 ): Promise<Pick<SqlResult, 'columns' | 'rowCount' | 'isTruncated'>> {
   const { resultRows, timeoutMs, diskBytes } = call.limits
   const { clock } = systemRuntime

@@ -6,7 +6,7 @@ import { shapePattern } from './shape-pattern.ts'
 it.each([
   '{"a":-12, "b": [1.25,null],"c":{"d":true,"e":"x\\n"},"f":[[],[{}]]}',
   '{"a":["2023-02-28","2023-03-31"],"b":"2024-01-30T23:59:59.123456Z"}',
-])('matches a variant of %s only if it is valid and keeps the shape', (text) => {
+])('matches a variant of %s only if it is valid JSON and does not change the inferred types', (text) => {
   const shape = emptyShape()
   new JsonScanner(shape).scan(Buffer.from(text))
   const pattern = shapePattern(shape)

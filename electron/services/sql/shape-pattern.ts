@@ -13,7 +13,10 @@ const TEXT = String.raw`"${CHARACTERS}(?:\\["\\/bfnrt]${CHARACTERS})*"`
 const DAY = String.raw`(?:19|20)\d\d-(?!02-(?:29|3)|(?:0[469]|11)-31)(?:0[1-9]|1[0-2])-(?:0[1-9]|[12]\d|3[01])`
 const TIME = String.raw`[T ](?:[01]\d|2[0-3]):[0-5]\d:[0-5]\d(?:\.\d{1,6})?Z?`
 
-/** The pattern omits unusual values, such as long numbers and fields in another order. Returns null for a large shape. */
+/**
+ * The pattern does not match unusual values, such as long numbers or reordered fields. Returns null if it would be too
+ * long.
+ */
 export function shapePattern(shape: Shape): RegExp | null {
   const source = objectPattern(shape)
   return shape.kinds & Kind.object && source.length <= MAX_PATTERN_LENGTH ? new RegExp(`^${source}$`) : null

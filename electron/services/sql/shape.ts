@@ -39,7 +39,10 @@ const MAX_DECIMAL_DIGITS = 38
 /** DuckDB calculates much faster with decimals of up to this number of digits. */
 const SHORT_DECIMAL_DIGITS = 18
 
-/** The scanner changes shapes in place, because it visits every value of a topic. Snapshots store them as JSON. */
+/**
+ * The inferred type of a field. It is mutable for speed: the scanner updates it for every value of a topic. Snapshots
+ * store it as JSON.
+ */
 export interface Shape {
   readonly name: string
   kinds: number
@@ -86,7 +89,10 @@ export function fieldOf(shape: Shape, name: string): Shape | null {
   return added
 }
 
-/** Returns the type of a column. For `reading`, decimals and times are text, because DuckDB's JSON reader rounds them. */
+/**
+ * Returns the type of a column. If `use` is 'reading', returns the type for `read_json` instead: decimals and times are
+ * read as text, because it would round them.
+ */
 export function typeOf(shape: Shape, use: 'column' | 'reading' = 'column'): string {
   if (familiesOf(shape).length !== 1) return 'VARCHAR'
   const itemType = () => (shape.items === null ? 'JSON' : typeOf(shape.items, use))

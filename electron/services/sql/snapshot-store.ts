@@ -5,7 +5,7 @@ import path from 'node:path'
 import type { OffsetRange } from '#broker'
 import type { TopicContent } from './topic-content.ts'
 
-/** The number is the version of the format. */
+/** The number in the file name is the format version. */
 const MANIFEST = 'manifest-1.json'
 
 export interface Snapshot {

@@ -30,15 +30,18 @@ const EXPECTATIONS: readonly (readonly [RegExp, string])[] = [
 const CLAUSES = ['SELECT', 'FROM', 'WHERE', 'GROUP', 'HAVING', 'ORDER', 'LIMIT', 'JOIN']
 
 export function syntaxError(statement: EditedText, offset: number, message: string): AppError {
-  const place = statement.originalOffset(offset)
+  const originalOffset = statement.originalOffset(offset)
   if (!message.startsWith('syntax error'))
-    return errorAt(place, `Syntax error: ${message.slice(0, MAX_MESSAGE_LENGTH)}.`)
+    return errorAt(originalOffset, `Syntax error: ${message.slice(0, MAX_MESSAGE_LENGTH)}.`)
   const tokens = sqlTokens(statement.text)
   const before = tokens.filter(({ end }) => end <= offset).map(({ text }) => text)
   const unexpectedToken = tokens[before.length]?.text
   const start = `Syntax error at ${unexpectedToken === undefined ? 'the end of the statement' : `“${unexpectedToken}”`}.`
   if (unexpectedToken === '-')
-    return errorAt(place, `${start} A name with a dash needs double quotes, for example "dead-letters".`)
+    return errorAt(
+      originalOffset,
+      `${start} A name with a dash needs double quotes, for example "dead-letters".`,
+    )
   // The parser reads a misspelled keyword as an alias, and fails at the next token.
   for (const token of tokens.slice(Math.max(0, before.length - 1), before.length + 1)) {
     const keyword = CLAUSES.find((clause) => isMisspelled(token.text.toUpperCase(), clause))
@@ -55,7 +58,7 @@ export function syntaxError(statement: EditedText, offset: number, message: stri
   const count = (sign: string) => before.filter((text) => text === sign).length
   const other = `a comma, an operator or ${count('(') > count(')') ? 'a closing parenthesis' : 'the next clause'} after “${before.at(-1)}”`
   return errorAt(
-    place,
+    originalOffset,
     `${start} Expected ${EXPECTATIONS.find(([pattern]) => pattern.test(before.at(-1) ?? ''))?.[1] ?? other}.`,
   )
 }

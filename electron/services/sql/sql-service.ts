@@ -61,7 +61,7 @@ interface RunOptions extends SqlOptions {
   readonly filesFolder: string
 }
 
-export interface SqlParts extends SqlOptions {
+export interface SqlServiceDependencies extends SqlOptions {
   readonly dataDirectory: string
   readonly access: ClusterAccess
   /** Stores the payload formats that the user has selected in the message browser. */
@@ -76,21 +76,25 @@ export interface SqlParts extends SqlOptions {
 }
 
 export class SqlService {
-  readonly #parts: SqlParts
+  readonly #dependencies: SqlServiceDependencies
   readonly #settings: EngineSettings
   readonly #thread: ServiceThread<typeof engineContract>
   readonly #history: RunHistory
 
-  constructor(parts: SqlParts) {
-    const folder = path.join(parts.dataDirectory, 'sql')
-    this.#parts = parts
+  constructor(dependencies: SqlServiceDependencies) {
+    const folder = path.join(dependencies.dataDirectory, 'sql')
+    this.#dependencies = dependencies
     this.#settings = {
       folder,
       filesFolder: path.join(folder, 'files'),
-      limits: { ...LIMITS, ...parts.limits },
+      limits: { ...LIMITS, ...dependencies.limits },
     }
-    this.#thread = new ServiceThread({ entry: 'sql-engine', contract: engineContract, logger: parts.logger })
-    this.#history = new RunHistory(folder, parts.logger)
+    this.#thread = new ServiceThread({
+      entry: 'sql-engine',
+      contract: engineContract,
+      logger: dependencies.logger,
+    })
+    this.#history = new RunHistory(folder, dependencies.logger)
   }
 
   get service(): AppServices['sql'] {
@@ -143,7 +147,7 @@ export class SqlService {
   }
 
   #maskingId(): string | undefined {
-    const rules = this.#parts.masking()
+    const rules = this.#dependencies.masking()
     return rules && createHash('sha256').update(JSON.stringify(rules)).digest('hex')
   }
 
@@ -169,7 +173,7 @@ export class SqlService {
     const parsed = await (await this.#engine()).parse(statement, { signal })
     return resolveTables(parsed, {
       signal,
-      services: this.#parts.services(),
+      services: this.#dependencies.services(),
       connectionId: statement.connectionId,
       statement: bindParameters(statement),
       filesFolder,
@@ -177,9 +181,9 @@ export class SqlService {
   }
 
   async #sourceOf({ connectionId, topic, topicId, demand }: TopicTable): Promise<TopicSource> {
-    const stored = await this.#parts.workspace.read(formatsKey(connectionId, topic))
+    const stored = await this.#dependencies.workspace.read(formatsKey(connectionId, topic))
     const formats = PayloadFormats.safeParse(JSON.parse(stored ?? 'null')).data ?? AUTOMATIC_FORMATS
-    const address = this.#parts.access.address(connectionId)
+    const address = this.#dependencies.access.address(connectionId)
     return {
       key: JSON.stringify([connectionId, topic, topicId, address.masking, formats]),
       formats,
@@ -192,7 +196,7 @@ export class SqlService {
   }
 
   async #sourceWithStats(table: TopicTable, context: CallContext): Promise<TopicSource> {
-    const [stats] = await this.#parts
+    const [stats] = await this.#dependencies
       .services()
       .topics.stats({ connectionId: table.connectionId, names: [table.topic] }, context)
     // Without topic ids, a recreated topic cannot be detected. Treat the topic as compacted, so that it is always
@@ -222,7 +226,7 @@ export class SqlService {
     { scope, filesFolder, limits }: RunOptions,
     context: CallContext,
   ): AsyncGenerator<SqlProgress | SqlRun> {
-    const { clock, services, logger } = this.#parts
+    const { clock, services, logger } = this.#dependencies
     const started = {
       ...statement,
       id: randomUUID(),
@@ -295,7 +299,7 @@ export class SqlService {
     { runId, connectionId, topic, confirmation }: Parameters<AppServices['sql']['produce']>[0],
     context: CallContext,
   ) {
-    const { access, jobs, services } = this.#parts
+    const { access, jobs, services } = this.#dependencies
     access.guard({ connectionId, action: 'produce records', objectName: topic, confirmation })
     const result = this.#resultOf(runId)
     if (this.#history.runs.some(({ id, maskingId }) => id === runId && maskingId !== undefined))

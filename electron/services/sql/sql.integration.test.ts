@@ -107,35 +107,38 @@ describe('types', () => {
     ['plain', null],
     ['avro', { type: 'AVRO', text: JSON.stringify(AVRO) }],
     ['proto', { type: 'PROTOBUF', text: PROTOBUF }],
-  ] as const)('returns the results of DuckDB on Parquet for the topic %s', async (topic, schema) => {
-    const instance = await DuckDBInstance.create()
-    const duckdb = await instance.connect()
-    const direct = async (text: string) => (await duckdb.runAndReadAll(text)).getRows()
-    const original = path.join(app.dataDirectory, `${topic}.parquet`)
-    await direct(`COPY (${SOURCE}) TO '${original}'`)
-    const lines = (
-      await direct(
-        `SELECT to_json(r) FROM (SELECT * REPLACE (strftime(placed, '%Y-%m-%dT%H:%M:%S.%fZ') AS placed ${topic === 'proto' ? ', amount::VARCHAR AS amount' : ''}) FROM '${original}') r`,
+  ] as const)(
+    'returns the same results for the topic %s as DuckDB does for a Parquet file',
+    async (topic, schema) => {
+      const instance = await DuckDBInstance.create()
+      const duckdb = await instance.connect()
+      const direct = async (text: string) => (await duckdb.runAndReadAll(text)).getRows()
+      const original = path.join(app.dataDirectory, `${topic}.parquet`)
+      await direct(`COPY (${SOURCE}) TO '${original}'`)
+      const lines = (
+        await direct(
+          `SELECT to_json(r) FROM (SELECT * REPLACE (strftime(placed, '%Y-%m-%dT%H:%M:%S.%fZ') AS placed ${topic === 'proto' ? ', amount::VARCHAR AS amount' : ''}) FROM '${original}') r`,
+        )
+      ).map(String)
+      await fill(topic, schema === null ? lines : await encode(topic, schema, lines), 2)
+      const { runId, notes } = await app.run(`FROM ${topic}`)
+      expect(notes).toEqual([])
+      const exported = await app.services.sql.export(
+        { runId, format: 'parquet', file: `${topic}.parquet` },
+        CALL,
       )
-    ).map(String)
-    await fill(topic, schema === null ? lines : await encode(topic, schema, lines), 2)
-    const { runId, notes } = await app.run(`FROM ${topic}`)
-    expect(notes).toEqual([])
-    const exported = await app.services.sql.export(
-      { runId, format: 'parquet', file: `${topic}.parquet` },
-      CALL,
-    )
-    for (const query of QUERIES) {
-      const on = (table: string) =>
-        `SELECT COLUMNS(*)::VARCHAR FROM (${query.replace(/\bt\b/g, table)}) ORDER BY ALL`
-      const { rows } = await app.run(on(topic), { scope: 'snapshot' })
-      expect(rows.length, query).toBeGreaterThan(0)
-      for (const file of [original, exported.filePath])
-        expect(rows, query).toEqual(await direct(on(`'${file}'`)))
-    }
-    duckdb.closeSync()
-    instance.closeSync()
-  })
+      for (const query of QUERIES) {
+        const on = (table: string) =>
+          `SELECT COLUMNS(*)::VARCHAR FROM (${query.replace(/\bt\b/g, table)}) ORDER BY ALL`
+        const { rows } = await app.run(on(topic), { scope: 'snapshot' })
+        expect(rows.length, query).toBeGreaterThan(0)
+        for (const file of [original, exported.filePath])
+          expect(rows, query).toEqual(await direct(on(`'${file}'`)))
+      }
+      duckdb.closeSync()
+      instance.closeSync()
+    },
+  )
 
   it('uses the maps, decimals and unsigned integers of schemas', async () => {
     const avro = record('M', {
@@ -199,7 +202,7 @@ describe('types', () => {
       expect(await rowsOf(`SELECT ${select} WHERE w._offset = 1`), select).toEqual([[expected]])
   })
 
-  it('converts the start of a large topic again if its last record changes a type', async () => {
+  it('converts earlier records again if the last record of a large topic changes a column type', async () => {
     const value = `{"n":1,"text":"${'x'.repeat(900_000)}"}`
     await fill('large', [...Array.from({ length: 24 }, () => value), '{"n":0.5,"last":true}'])
     expect(await rowsOf('SELECT sum(n), count("last"), count(text) FROM large')).toEqual([

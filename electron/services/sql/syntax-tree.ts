@@ -85,7 +85,7 @@ export function tableNodes(node: SyntaxNode, defined: readonly string[] = []): S
   return [...tables, ...childrenOf({ ...node, cte_map: null }).flatMap((child) => tableNodes(child, names))]
 }
 
-/** Returns the lower-case names of the value fields that the statement may use. Null if it may use any field. */
+/** Returns the lower-case names of the value fields that the statement might use. Null if it might use any field. */
 export function fieldsOf(root: SyntaxNode): string[] | null {
   const aliases = tableNodes(root).map(aliasOf)
   const fields = new Set<string>()
@@ -161,7 +161,10 @@ export function limitOf(root: SyntaxNode, table: SyntaxNode): Limit | undefined 
   return { count: limit + offset, functions, node: modifier.limit }
 }
 
-/** The conditions reject NULL, so they also apply to outer joins. In ASOF and POSITIONAL joins, other rows would match. */
+/**
+ * Returns the tables to which WHERE conditions can be pushed down. Outer joins are safe, because the conditions reject
+ * NULL. ASOF and POSITIONAL joins are not: removing rows would change which rows match.
+ */
 function joinedTables(node: SyntaxNode | undefined): SyntaxNode[] {
   if (node === undefined || node.sample) return []
   if (node.type !== 'JOIN') return [node]

@@ -46,7 +46,9 @@ export function columnsOf({ shape, textCount }: TopicContent): (SqlColumn & { re
   return [...fields, ...(textCount > 0 || fields.length === 0 ? [TEXT_COLUMN] : []), ...RECORD_COLUMNS]
 }
 
-/** Returns a query for the lines in a file. It converts only the `fields` of `Demand`. */
+/**
+ * Returns a query for the lines in a file. The query converts only the value fields in `fields`, or all if it is null.
+ */
 export function selectLines(
   content: TopicContent,
   { file, maxLineBytes }: { readonly file: string; readonly maxLineBytes: number },

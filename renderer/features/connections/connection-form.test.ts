@@ -39,7 +39,7 @@ describe('shownProblems', () => {
     'reports the invalid port in %s',
     (servers) => {
       const problems = shownProblems({ ...draft, bootstrapServers: servers }, 'test')
-      expect(problems.bootstrapServers).toMatch(/^A port is a number from 1 to 65535, not \d+\.$/)
+      expect(problems.bootstrapServers).toMatch(/^The port must be a number from 1 to 65535, not \d+\.$/)
     },
   )
 

@@ -118,7 +118,7 @@ function AddressSuggestion({
         />
         <Button
           onClick={() => onUse(address.trim())}
-          disabledReason={/:\d+$/.test(address.trim()) ? null : 'An address is host:port'}
+          disabledReason={/:\d+$/.test(address.trim()) ? null : 'Enter the address as host:port'}
         >
           Use this address
         </Button>

@@ -32,7 +32,7 @@ export function GroupChangeDialog({ groupId, change, onClose }: GroupChangeDialo
     mutationFn: async () => {
       const group = { connectionId, groupId, confirmation: groupId }
       if (change.kind === 'delete-offsets')
-        assertAllChanged(await client.offsets.deleteTopic({ ...group, topic: change.topic }))
+        assertAllChanged(await client.offsets.deleteTopicOffsets({ ...group, topic: change.topic }))
       else
         await client.offsets.removeMember({
           ...group,

@@ -1,5 +1,5 @@
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
-import { MAX_TRAFFIC_MS, type Traffic } from '#contract/local-cluster'
+import { MAX_TRAFFIC_RANGE_MS, type Traffic } from '#contract/local-cluster'
 import { useClient } from '../../bridge/client-context.tsx'
 import { nowMs } from '../../lib/now.ts'
 import type { Failure } from './failure.ts'
@@ -19,7 +19,7 @@ const LATE_MS = 3_000
 export function useTraffic(failure: Failure | null, durationMs: number): Traffic | undefined {
   const client = useClient()
   const causeMs = failure?.cause.timeMs ?? 0
-  const afterMs = Math.min(MAX_TRAFFIC_MS, Math.ceil(durationMs / AFTER_STEP_MS) * AFTER_STEP_MS)
+  const afterMs = Math.min(MAX_TRAFFIC_RANGE_MS, Math.ceil(durationMs / AFTER_STEP_MS) * AFTER_STEP_MS)
   const range = { fromMs: causeMs - BEFORE_MS, toMs: causeMs + afterMs }
   const { data } = useQuery({
     queryKey: ['local-cluster', 'traffic', range],

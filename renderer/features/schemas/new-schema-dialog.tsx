@@ -41,7 +41,7 @@ export function NewSchemaDialog({ subjects, onClose }: NewSchemaDialogProps) {
       const draft =
         topic === NO_TOPIC
           ? firstDraft(type, subject)
-          : await client.schemas.sample({ connectionId, topic, type })
+          : await client.schemas.inferSchema({ connectionId, topic, type })
       startDraft(connectionId, subject, draft)
     },
     onSuccess: open,

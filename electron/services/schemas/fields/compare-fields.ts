@@ -63,12 +63,12 @@ function comparePair(old: ListedField, field: ListedField): readonly FieldChange
   const { path } = field
   const changes: FieldChange[] = []
   if (old.signature !== field.signature) {
-    const isVisible = old.type !== field.type
+    const hasDifferentTypeName = old.type !== field.type
     changes.push({
       path,
       change: 'type',
-      before: isVisible ? old.type : old.signature,
-      after: isVisible ? field.type : field.signature,
+      before: hasDifferentTypeName ? old.type : old.signature,
+      after: hasDifferentTypeName ? field.type : field.signature,
     })
   }
   if (old.defaultValue !== field.defaultValue)

@@ -4,14 +4,14 @@ import type { SchemaField } from '#contract/schemas'
 /** Maximum number of fields in a list. Schemas with unions of records can have millions of paths. */
 export const MAX_FIELDS = 5_000
 
-/** Maximum number of nested fields in a path. */
+/** Maximum nesting depth of fields. */
 export const MAX_FIELD_DEPTH = 20
 
 /** A field, with the properties needed to match it across versions. */
 export interface ListedField extends SchemaField {
   /** The full type, for example with all symbols of an enum. Two types with the same signature are equal. */
   readonly signature: string
-  /** Former paths of the field, from aliases; in Protobuf, the path with the number of the field. */
+  /** Other paths that identify the field after a rename: Avro aliases, or the path of Protobuf field numbers. */
   readonly aliases: readonly string[]
   /** True if data without the field cannot be read. */
   readonly isRequired: boolean

@@ -24,7 +24,7 @@ export function protobufFields(
   return fields
 }
 
-interface Place {
+interface FieldContext {
   readonly prefix: string
   /** The prefix with field numbers in place of names. */
   readonly numbers: string
@@ -33,8 +33,8 @@ interface Place {
   readonly listed: Set<protobuf.Type>
 }
 
-function addFields(message: protobuf.Type, place: Place): void {
-  const { prefix, numbers, ancestors, fields, listed } = place
+function addFields(message: protobuf.Type, context: FieldContext): void {
+  const { prefix, numbers, ancestors, fields, listed } = context
   if (ancestors.includes(message) || ancestors.length >= MAX_FIELD_DEPTH) return
   listed.add(message)
   for (const field of message.fieldsArray) {
@@ -52,7 +52,7 @@ function addFields(message: protobuf.Type, place: Place): void {
     })
     if (field.resolvedType instanceof protobuf.Type)
       addFields(field.resolvedType, {
-        ...place,
+        ...context,
         prefix: `${prefix}${field.name}.`,
         numbers: `${numbers}${field.id}.`,
         ancestors: [...ancestors, message],

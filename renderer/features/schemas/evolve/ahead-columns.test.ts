@@ -1,16 +1,16 @@
 import { expect, it } from 'vitest'
-import type { GroupBehind } from '#contract/schemas'
+import type { LaggingGroup } from '#contract/schemas'
 import { GroupId } from '#contract/values'
 import { aheadColumns } from './ahead-columns.ts'
 
-const group = (lagRecords: number, versions: GroupBehind['versions']): GroupBehind => ({
+const group = (lagRecords: number, versions: LaggingGroup['versions']): LaggingGroup => ({
   groupId: GroupId.parse('billing'),
   topic: 'payments',
   lagRecords,
   versions,
 })
 
-const tableOf = (groups: readonly GroupBehind[]) =>
+const tableOf = (groups: readonly LaggingGroup[]) =>
   aheadColumns(groups).map(({ label, countOf }) => [label, ...groups.map(countOf)])
 
 it('has a column for each of the latest versions, and one for all older versions', () => {

@@ -1,16 +1,16 @@
 /** The columns for unread records by schema version. */
-import type { GroupBehind } from '#contract/schemas'
+import type { LaggingGroup } from '#contract/schemas'
 
 export interface AheadColumn {
   readonly label: string
-  readonly countOf: (group: GroupBehind) => number
+  readonly countOf: (group: LaggingGroup) => number
 }
 
 /** Number of recent versions that get their own column. Older versions share one column. */
 const OWN_COLUMNS = 2
 
 /** Returns one column for the lag if no version is known. */
-export function aheadColumns(groups: readonly GroupBehind[]): readonly AheadColumn[] {
+export function aheadColumns(groups: readonly LaggingGroup[]): readonly AheadColumn[] {
   const versions = [...new Set(groups.flatMap((group) => group.versions.map(({ version }) => version)))].sort(
     (a, b) => a - b,
   )

@@ -1,4 +1,4 @@
-import type { GroupBehind } from '#contract/schemas'
+import type { LaggingGroup } from '#contract/schemas'
 import { GroupLink } from '../../../domain/topic-link.tsx'
 import { cx } from '../../../lib/cx.ts'
 import { formatInteger } from '../../../lib/format-number.ts'
@@ -8,7 +8,7 @@ import './evolve.css'
 export interface GroupImpactProps {
   /** The header of the first column. */
   readonly title: string
-  readonly groups: readonly GroupBehind[]
+  readonly groups: readonly LaggingGroup[]
 }
 
 /** The number of records of each version that the groups still have to read. */

@@ -67,15 +67,15 @@ function RecordImpact({ subject, evolution }: Omit<ImpactProps, 'usage'>) {
 
 async function* emptyStream(): AsyncGenerator<DraftImpact> {}
 
-function scopeText({ readRecords }: DraftImpact): string {
-  return `Newest ${plural(readRecords, 'record')}, read with this draft`
+function scopeText({ readCount }: DraftImpact): string {
+  return `Newest ${plural(readCount, 'record')}, read with this draft`
 }
 
 function ImpactRows({ impact, isDone }: { readonly impact: DraftImpact; readonly isDone: boolean }) {
   const { isMasking } = useMasking()
-  const { fields, failedRecords, failure, readRecords } = impact
-  if (readRecords === 0 && isDone) return <WideRow>The topic has no records.</WideRow>
-  if (fields.length === 0 && failedRecords === 0 && isDone)
+  const { fields, failedCount, failure, readCount } = impact
+  if (readCount === 0 && isDone) return <WideRow>The topic has no records.</WideRow>
+  if (fields.length === 0 && failedCount === 0 && isDone)
     return (
       <WideRow>
         <StateDot tone="good" label="All records can be read, and no field is lost." />
@@ -83,7 +83,7 @@ function ImpactRows({ impact, isDone }: { readonly impact: DraftImpact; readonly
     )
   return (
     <>
-      {failedRecords > 0 && (
+      {failedCount > 0 && (
         <tr>
           <th scope="row">
             <StateDot tone="bad" label="Not readable" />
@@ -91,7 +91,7 @@ function ImpactRows({ impact, isDone }: { readonly impact: DraftImpact; readonly
           <td title={failure ?? undefined}>
             <span className="truncate result-text">{failure}</span>
           </td>
-          <td className="number-column">{formatInteger(failedRecords)}</td>
+          <td className="number-column">{formatInteger(failedCount)}</td>
         </tr>
       )}
       {fields.map(({ path, effect, records, example }) => (
@@ -121,7 +121,7 @@ const EFFECTS: Readonly<Record<DraftImpact['fields'][number]['effect'], string>>
   lost: 'Lost',
   misread: 'Gets a wrong value',
   defaulted: 'Gets the default',
-  unfillable: 'Cannot be filled',
+  missingWithoutDefault: 'Cannot be filled',
 }
 
 function WideRow({ children }: { readonly children: ReactNode }) {
