@@ -3,7 +3,7 @@ import type { Broker } from '#contract/brokers'
 import type { LocalNode } from '#contract/local-cluster'
 import type { StateTone } from '../../ui/badge.tsx'
 
-export interface BrokerMark {
+export interface BrokerStatus {
   readonly tone: StateTone
   readonly label: 'Up' | 'Down' | 'Frozen' | 'Fenced'
 }
@@ -12,10 +12,10 @@ export interface BrokerMark {
  * Returns the state of a broker. `node` is the same broker in the status of the local cluster; undefined for other
  * clusters.
  */
-export function brokerMark(
+export function brokerStatus(
   { isFenced }: Pick<Broker, 'isFenced'>,
   node?: Pick<LocalNode, 'state' | 'isFenced'>,
-): BrokerMark {
+): BrokerStatus {
   if (node?.state === 'frozen') return { tone: 'notice', label: 'Frozen' }
   if (node?.state === 'running' && node.isFenced) return { tone: 'notice', label: 'Fenced' }
   return isFenced ? { tone: 'bad', label: 'Down' } : { tone: 'good', label: 'Up' }

@@ -5,7 +5,7 @@ import { Bytes, Count } from '../../domain/values.tsx'
 import { formatPercent } from '../../lib/format-number.ts'
 import { Badge, StateDot } from '../../ui/badge.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
-import { brokerMark } from './broker-state.ts'
+import { brokerStatus } from './broker-state.ts'
 
 /**
  * Returns the columns of the table of brokers. `nodes` are the nodes of the local cluster; empty for other clusters.
@@ -41,7 +41,7 @@ export const brokerColumns = (nodes: readonly LocalNode[]): readonly Column<Brok
     width: 90,
     sortBy: ({ isFenced }) => Number(isFenced),
     cell: (broker) => {
-      const { tone, label } = brokerMark(
+      const { tone, label } = brokerStatus(
         broker,
         nodes.find(({ id }) => id === broker.id),
       )

@@ -15,7 +15,7 @@ import { Skeleton } from '../../ui/skeleton.tsx'
 import { StatusScope } from '../../ui/slots.tsx'
 import { quorumProblem } from './quorum-problem.ts'
 
-/** A replica that has not caught up with the leader for this time is shown as behind. */
+/** A replica is shown as behind if it last caught up with the leader longer ago than this. */
 const BEHIND_AFTER_MS = 10_000
 
 /** The metadata quorum: leader, voters and observers with their lag, and feature levels. */

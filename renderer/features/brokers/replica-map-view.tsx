@@ -14,8 +14,8 @@ import { EmptyState } from '../../ui/empty-state.tsx'
 import { FilterBox } from '../../ui/filter-box.tsx'
 import { StatusScope } from '../../ui/slots.tsx'
 import { Switch } from '../../ui/text-field.tsx'
+import { ReplicaIcon, ReplicaLegend } from './replica-icon.tsx'
 import { cellOf, type MapRow, mapRows, mapTotals } from './replica-map.ts'
-import { ReplicaLegend, ReplicaMark } from './replica-mark.tsx'
 
 const rowKey = ({ key }: MapRow): string => key
 
@@ -127,7 +127,7 @@ function mapColumns(brokers: readonly MapBroker[]): readonly Column<MapRow>[] {
         hint: `Broker ${id}${isDown ? ', down' : ''}${rack === null ? '' : `, rack ${rack}`}`,
         width: 48,
         isPinned: true,
-        cell: (row) => <ReplicaMark brokerId={id} cell={cellOf(row, id)} />,
+        cell: (row) => <ReplicaIcon brokerId={id} cell={cellOf(row, id)} />,
       }),
     ),
     {

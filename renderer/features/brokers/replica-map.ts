@@ -6,7 +6,7 @@ export type ReplicaRole = 'leader' | 'inSync' | 'outOfSync' | 'offline' | 'none'
 export interface ReplicaCell {
   readonly role: ReplicaRole
   readonly isPreferred: boolean
-  /** True if the metadata has this broker as leader, but the broker is down. */
+  /** True if the metadata still lists this broker as the leader, but the broker is down. */
   readonly isDownLeader: boolean
 }
 

@@ -81,7 +81,9 @@ export function TransactionsView() {
           {`No response from broker ${data.unreachable.join(', ')}. Transactions that it coordinates are missing, and hanging transactions cannot be detected.`}
         </div>
       )}
-      {kind === 'transactions' && <HangingStrip count={hangingCount} onShow={() => setKind('producers')} />}
+      {kind === 'transactions' && (
+        <HangingTransactionsBanner count={hangingCount} onShow={() => setKind('producers')} />
+      )}
       {kind === 'transactions' ? (
         <DataTable
           label="Transactions"
@@ -120,13 +122,19 @@ export function TransactionsView() {
           {...tableProps}
         />
       )}
-      {data !== undefined && <OverviewScope data={data} hangingCount={hangingCount} />}
+      {data !== undefined && <StatusBarSummary data={data} hangingCount={hangingCount} />}
     </>
   )
 }
 
-/** Hanging transactions have no coordinator, so only the list of producers contains them. */
-function HangingStrip({ count, onShow }: { readonly count: number; readonly onShow: () => void }) {
+/** No coordinator knows a hanging transaction, so it appears only in the list of producers. */
+function HangingTransactionsBanner({
+  count,
+  onShow,
+}: {
+  readonly count: number
+  readonly onShow: () => void
+}) {
   if (count === 0) return null
   return (
     <div className="notice-strip" role="status">
@@ -192,7 +200,7 @@ function useAbortTransaction() {
   }
 }
 
-function OverviewScope(props: { readonly data: TransactionOverview; readonly hangingCount: number }) {
+function StatusBarSummary(props: { readonly data: TransactionOverview; readonly hangingCount: number }) {
   const { data, hangingCount } = props
   const openCount = data.transactions.filter(({ startedAtMs }) => startedAtMs !== null).length
   const overdueCount = data.transactions.filter(({ isOverdue }) => isOverdue).length

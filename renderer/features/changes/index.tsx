@@ -1,3 +1,3 @@
 export { ChangesButton } from './changes-button.tsx'
 export { ChangesPanel } from './changes-panel.tsx'
-export { useIsChangesPanelVisible } from './use-applied-lines.ts'
+export { useIsChangesPanelVisible } from './use-apply-results.ts'

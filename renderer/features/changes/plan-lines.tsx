@@ -9,7 +9,7 @@ import { editedTargetStore, type PlanLine, useUnstage } from './queries.ts'
 
 export interface PlanLinesProps {
   readonly lines: readonly PlanLine[]
-  /** The changes that Apply includes. */
+  /** The selected, valid changes that Apply will send. */
   readonly ready: readonly PlanLine[]
   readonly onTick: (target: string, isTicked: boolean) => void
 }

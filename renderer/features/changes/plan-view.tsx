@@ -65,7 +65,7 @@ export function PlanView() {
   )
 }
 
-/** Applies the ready changes after the confirmation that the connection or a deletion requires. */
+/** Applies the selected changes. Asks for confirmation first if the connection mode or a deletion requires it. */
 function useApplyPlan(ready: readonly PlanLine[]) {
   const { name, guard } = useConnection()
   const { confirm, readOnlyReason } = useGuardedAction()

@@ -42,7 +42,7 @@ interface Applied {
   readonly lines: readonly AppliedLine[]
 }
 
-/** The staged change whose value is edited. */
+/** The staged change that the user is editing. */
 export const editedTargetStore = createStore<string | null>(null)
 
 /** The results of the last Apply, until the user closes them. */

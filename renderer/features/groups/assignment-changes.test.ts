@@ -1,9 +1,9 @@
 import { describe, expect, it } from 'vitest'
-import { markedTopics } from './assignment-changes.ts'
+import { assignmentStatuses } from './assignment-changes.ts'
 
 const NOTHING_ELSE = { memberEpoch: 3, isClassic: false, subscribedTopics: ['a'], subscribedRegex: null }
 
-describe('markedTopics', () => {
+describe('assignmentStatuses', () => {
   it('marks partitions that the target assignment adds or removes', () => {
     const modern = {
       ...NOTHING_ELSE,
@@ -12,7 +12,7 @@ describe('markedTopics', () => {
         { topic: 'a', partitions: [1, 2] },
       ],
     }
-    expect(markedTopics({ assignments: [{ topic: 'a', partitions: [0, 1] }], modern })).toEqual([
+    expect(assignmentStatuses({ assignments: [{ topic: 'a', partitions: [0, 1] }], modern })).toEqual([
       {
         topic: 'a',
         partitions: [
@@ -30,7 +30,7 @@ describe('markedTopics', () => {
       { topic: 'a', partitions: [1, 0] },
       { topic: 'b', partitions: [] },
     ]
-    expect(markedTopics({ assignments, modern: null })).toEqual([
+    expect(assignmentStatuses({ assignments, modern: null })).toEqual([
       {
         topic: 'a',
         partitions: [

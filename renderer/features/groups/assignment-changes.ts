@@ -5,21 +5,21 @@ import type { GroupMember } from '#contract/groups'
  * `assigned`: the member keeps the partition. `revoking`: the member must revoke it. `pending`: the member receives
  * it after another member has revoked it.
  */
-export type PartitionMark = 'assigned' | 'revoking' | 'pending'
+export type AssignmentStatus = 'assigned' | 'revoking' | 'pending'
 
-export interface MarkedTopic {
+export interface TopicWithStatuses {
   readonly topic: string
-  readonly partitions: readonly { readonly partition: number; readonly mark: PartitionMark }[]
+  readonly partitions: readonly { readonly partition: number; readonly mark: AssignmentStatus }[]
 }
 
 /**
  * Returns the current and future partitions of a member, sorted by topic and partition. In classic groups, all
  * partitions are `assigned`.
  */
-export function markedTopics({
+export function assignmentStatuses({
   assignments,
   modern,
-}: Pick<GroupMember, 'assignments' | 'modern'>): MarkedTopic[] {
+}: Pick<GroupMember, 'assignments' | 'modern'>): TopicWithStatuses[] {
   const currentByTopic = partitionsByTopic(assignments)
   const targetByTopic = modern === null ? currentByTopic : partitionsByTopic(modern.target)
   return [...new Set([...currentByTopic.keys(), ...targetByTopic.keys()])].sort().flatMap((topic) => {
@@ -28,7 +28,7 @@ export function markedTopics({
     const partitionNumbers = [...new Set([...current, ...target])].sort((left, right) => left - right)
     const partitions = partitionNumbers.map((partition) => ({
       partition,
-      mark: markOf(partition, current, target),
+      mark: statusOf(partition, current, target),
     }))
     return partitions.length === 0 ? [] : [{ topic, partitions }]
   })
@@ -36,7 +36,11 @@ export function markedTopics({
 
 const NONE: ReadonlySet<number> = new Set()
 
-function markOf(partition: number, current: ReadonlySet<number>, target: ReadonlySet<number>): PartitionMark {
+function statusOf(
+  partition: number,
+  current: ReadonlySet<number>,
+  target: ReadonlySet<number>,
+): AssignmentStatus {
   if (!current.has(partition)) return 'pending'
   return target.has(partition) ? 'assigned' : 'revoking'
 }

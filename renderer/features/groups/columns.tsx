@@ -139,7 +139,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
   },
 ]
 
-/** Sorting by these columns needs all group summaries until the first history sample exists. */
+/** Until the first history sample exists, sorting by these columns requires the summaries of all groups. */
 const SAMPLED_COLUMNS: ReadonlySet<string> = new Set(['lag', 'members', 'topics'])
 
 /** Returns whether a sort order needs the summaries of all groups. */
@@ -170,7 +170,7 @@ interface FiguresCellProps {
   readonly children: (figures: Pick<GroupFigures, 'memberCount' | 'topics'>) => ReactNode
 }
 
-/** A cell with a figure that loads later than the row. If the request failed, the tooltip has the error. */
+/** A cell whose value loads later than the row. If the request failed, the tooltip shows the error. */
 function FiguresCell({ row: { summary, sampled }, children }: FiguresCellProps) {
   if (typeof summary?.error === 'string') return <Missing reason={summary.error} />
   const figures = summary ?? sampled

@@ -16,7 +16,7 @@ export interface GroupEvent {
 /** Maximum number of listed events. */
 export const MAX_GROUP_EVENTS = 100
 
-/** Returns the latest events, newest first. `activity` may have entries of other objects. */
+/** Returns the latest events, newest first. Ignores the entries of `activity` that belong to other resources. */
 export function groupEvents(
   groupId: string,
   spans: readonly MemberSpan[],
@@ -33,7 +33,7 @@ export function groupEvents(
 function memberEvents(spans: readonly MemberSpan[]): readonly GroupEvent[] {
   return spans.flatMap((span, index) => {
     const before = spans[index - 1]
-    // Without samples just before the span, the change is unknown.
+    // If there is a gap in the samples before this span, it is unknown which members joined or left.
     if (before?.toMs !== span.fromMs) return []
     const isCurrent = index === spans.length - 1
     const text =

@@ -27,13 +27,13 @@ import { Skeleton } from '../../ui/skeleton.tsx'
 import { StatusScope, useInspector } from '../../ui/slots.tsx'
 import { TabPanel, Tabs } from '../../ui/tabs.tsx'
 import { useIsOlder } from '../../ui/use-is-older.ts'
-import { AnswerRow } from './answer-row.tsx'
 import { EventsPanel } from './events-panel.tsx'
 import { epochText, stateExplanation, stateSentence } from './group-text.ts'
 import { GroupHistory } from './history/group-history.tsx'
 import { useGroupHistory } from './history/use-group-history.ts'
 import { useMomentMenu } from './history/use-moment-menu.tsx'
 import { KindBadge } from './kind-badge.tsx'
+import { LagSummary } from './lag-summary.tsx'
 import { largestAge } from './lag-trend.ts'
 import { MembersPanel } from './members-panel.tsx'
 import { partitionKey, type Row } from './partition-rows.ts'
@@ -140,7 +140,7 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
             {detail === undefined && (
               <MissingGroupsStrip brokerIds={groups.data?.unreachable ?? NO_BROKERS} />
             )}
-            <AnswerRow
+            <LagSummary
               detail={detail}
               figures={past.history?.figures ?? null}
               age={largestAge([...ages.values()])}

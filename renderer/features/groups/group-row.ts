@@ -11,8 +11,8 @@ export interface GroupRow {
   readonly sampled: GroupFigures | undefined
 }
 
-/** Returns the same row for the same values. */
-export const keepGroupRow = createObjectCache<GroupRow>()
+/** Caches row objects, so that unchanged rows do not re-render. */
+export const cachedGroupRow = createObjectCache<GroupRow>()
 
 export const groupRowKey = ({ group }: GroupRow): string => group.groupId
 

@@ -118,7 +118,7 @@ export function deletionConsequence(kind: GroupListing['kind']): string {
     : 'The committed offsets are deleted permanently. A new consumer with this group id starts according to its auto.offset.reset: it may read records again or skip records. Topics and records are not deleted.'
 }
 
-/** Returns the text that explains which data of a group without members is stored. */
+/** Explains what Kafka keeps for an empty group. */
 export function noMembersText(kind: GroupListing['kind']): string {
   return kind === 'share'
     ? 'The group has no members. Its state is stored until the group is deleted; new members continue from there.'
@@ -154,15 +154,15 @@ export function stateExplanation(state: string, kind: GroupListing['kind']): str
 export function deletionProblem(state: string, memberCount: number | null): string | null {
   if (memberCount === 0) return null
   if (memberCount === null && (state === 'Empty' || state === 'Dead' || state === 'Unknown')) return null
-  const who = memberCount === null ? 'members' : plural(memberCount, 'member')
-  return `The group has ${who}. Stop its consumers first.`
+  const membersText = memberCount === null ? 'members' : plural(memberCount, 'member')
+  return `The group has ${membersText}. Stop its consumers first.`
 }
 
 export interface NamedMember {
   readonly member: GroupMember
   /**
-   * The instance id or client id. If all members have the same client id, it is the host. A number follows if several
-   * members would have the same name.
+   * The instance id or client id. If all members have the same client id, it is the host. If several members would have
+   * the same name, a number is appended.
    */
   readonly name: string
   /** Index in the sorted list of members. */

@@ -21,7 +21,7 @@ import { useInspector } from '../../ui/slots.tsx'
 import { groupColumns, needsAllSummaries } from './columns.tsx'
 import { PRESETS, parseGroupFilter } from './group-filter.ts'
 import { GroupInspector } from './group-inspector.tsx'
-import { type GroupRow, groupRowKey, keepGroupRow } from './group-row.ts'
+import { cachedGroupRow, type GroupRow, groupRowKey } from './group-row.ts'
 import { GroupsScope, GroupsSummary } from './groups-scope.tsx'
 import { NewGroupDialog } from './new-group-dialog.tsx'
 import { useGroupActions } from './use-group-actions.tsx'
@@ -54,7 +54,7 @@ export function GroupsPage() {
   const all = useMemo(
     () =>
       (groups ?? []).map((group) =>
-        keepGroupRow(group, {
+        cachedGroupRow(group, {
           group,
           summary: byName.get(group.groupId)?.figures,
           sampled: sampledById.get(group.groupId),

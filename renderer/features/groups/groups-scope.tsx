@@ -43,7 +43,7 @@ export function GroupsScope(props: GroupsScopeProps) {
 
 interface GroupsSummaryProps {
   readonly groups: readonly GroupListing[]
-  /** True if groups may be missing. The count is then a lower bound. */
+  /** True if a broker did not respond, so groups might be missing. The count is then a lower bound. */
   readonly isPartial: boolean
 }
 

@@ -6,7 +6,7 @@ import { cx } from '../../lib/cx.ts'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { Badge } from '../../ui/badge.tsx'
 import { ContextMenu } from '../../ui/menu.tsx'
-import { markedTopics, type PartitionMark } from './assignment-changes.ts'
+import { type AssignmentStatus, assignmentStatuses } from './assignment-changes.ts'
 import { type GroupChange, GroupChangeDialog } from './group-change-dialog.tsx'
 import { commonClientId, hostOf, memberEpochText, namedMembers, noMembersText } from './group-text.ts'
 import { MemberName } from './member-name.tsx'
@@ -138,7 +138,7 @@ function MemberLines({ member, name, detail: { kind, partitions }, hasEpoch }: M
   // In a share group, several members read the same partition, so there is no lag per member.
   const ownedPartitions =
     kind === 'share' ? [] : partitions.filter(({ memberIds }) => memberIds.includes(member.memberId))
-  const topics = markedTopics(member)
+  const topics = assignmentStatuses(member)
   return (
     <>
       <div className="member-head">
@@ -173,7 +173,7 @@ function MemberLines({ member, name, detail: { kind, partitions }, hasEpoch }: M
             </span>
             <span className="assignment-chips">
               {marked.slice(0, MAX_CHIPS).map(({ partition, mark }) => (
-                <PartitionMarkChip key={partition} partition={partition} mark={mark} />
+                <AssignmentChip key={partition} partition={partition} mark={mark} />
               ))}
               {marked.length > MAX_CHIPS && <em>+{marked.length - MAX_CHIPS}</em>}
             </span>
@@ -184,18 +184,18 @@ function MemberLines({ member, name, detail: { kind, partitions }, hasEpoch }: M
   )
 }
 
-const MARK_HINTS: Readonly<Record<Exclude<PartitionMark, 'assigned'>, string>> = {
+const MARK_HINTS: Readonly<Record<Exclude<AssignmentStatus, 'assigned'>, string>> = {
   revoking: 'To be revoked: the target assignment assigns this partition to another member',
   pending: 'To be assigned: another member has not revoked this partition yet',
 }
 
 /** A partition of a member, marked if it will be revoked or assigned. */
-function PartitionMarkChip({
+function AssignmentChip({
   partition,
   mark,
 }: {
   readonly partition: number
-  readonly mark: PartitionMark
+  readonly mark: AssignmentStatus
 }) {
   if (mark === 'assigned') return <span>{partition}</span>
   return (
@@ -206,7 +206,7 @@ function PartitionMarkChip({
   )
 }
 
-/** Counts the members that read nothing. */
+/** Shows how many members have no partitions. */
 function MembersWithoutPartitions({ detail: { members, partitions } }: { readonly detail: GroupDetail }) {
   const idleCount = members.filter(({ assignments }) => assignments.length === 0).length
   if (idleCount === 0) return null

@@ -14,7 +14,7 @@ export interface TopicRow {
   readonly lagRecords: number | null
   /** True if the lag of a partition is unknown. The sum is then a lower bound. */
   readonly isPartial: boolean
-  /** The largest age of all partitions; null if no age is known. */
+  /** The age of the oldest unread record in any partition; null if no age is known. */
   readonly age: LagAge | null
   readonly unassignedCount: number
   readonly isCollapsed: boolean

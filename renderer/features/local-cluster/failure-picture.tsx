@@ -11,12 +11,12 @@ import type { TimelineEntry } from './timeline.ts'
 
 const LINE_HEIGHT = 2
 
-/** The lanes share this height, within their limits. It keeps the timeline below visible. */
+/** Target height of all lanes together, in px. It leaves room for the timeline below. */
 const PICTURE_HEIGHT = 144
 const MIN_LANE_HEIGHT = 4
 const MAX_LANE_HEIGHT = 12
 
-/** Time on the axis before the failure and after the elections, as fractions of the time without a leader. */
+/** Margins of the time axis before the failure and after the elections, as fractions of the leaderless period. */
 const PART_BEFORE = 0.35
 const PART_AFTER = 0.75
 const MIN_GAP_MS = 1_000
@@ -45,8 +45,8 @@ function gapOfFailure(failure: Pick<Failure, 'cause' | 'longestMs'>, nowMs: numb
 }
 
 /**
- * Shows each partition that lost its leader as a lane. The colour of the line is the leader. The red area is the time
- * without a leader. The timeline shows the same information as text.
+ * Shows each partition that lost its leader as a lane. The colour of the line identifies the leader. The red area is
+ * the time without a leader. The timeline shows the same information as text.
  */
 export function FailurePicture(props: FailurePictureProps) {
   const { failure, timeline, highlightedId, onHighlight, nowMs, traffic } = props
@@ -210,7 +210,7 @@ function largestOf(rows: readonly PictureRow[]): PictureRow | undefined {
   return largest !== undefined && largest.heightLanes > 2 ? largest : undefined
 }
 
-/** Returns the time since the failure: `+1.8 s`. The failure itself has its kind as label. */
+/** Returns the time since the failure: `+1.8 s`. For the failure itself, returns its kind. */
 function offsetText(offsetMs: number, kind: string): string {
   return offsetMs === 0 ? kind : `+${formatDuration(offsetMs)}`
 }

@@ -33,7 +33,7 @@ export function FailureView({ failure, map, nodes }: FailureViewProps) {
   const now = useNow((failure?.openCount ?? 0) > 0)
   const traffic = useTraffic(failure, failure === null ? 0 : durationAfter(failure, now))
   const minInSync = useMinInSync(map)
-  const currentState = useMemo(
+  const faultTolerance = useMemo(
     () => (map === undefined || map.topics.length === 0 ? null : nextFailure(map, minInSync)),
     [map, minInSync],
   )
@@ -42,7 +42,7 @@ export function FailureView({ failure, map, nodes }: FailureViewProps) {
       nodeName({ id, role: nodes.find((node) => node.id === id)?.role ?? 'broker' })
     return buildTimeline(failure?.events ?? [], nameOf).slice(0, MAX_TIMELINE_ENTRIES)
   }, [failure, nodes])
-  if (failure === null) return <NoFailure currentState={currentState} />
+  if (failure === null) return <NoFailure currentState={faultTolerance} />
   return (
     <div className="failure" tabIndex={0} role="group" aria-label="Latest failure">
       <h2>{failureSentence(failure)}</h2>
@@ -64,18 +64,18 @@ export function FailureView({ failure, map, nodes }: FailureViewProps) {
         startMs={failure.cause.timeMs}
         highlightedId={highlightedId}
         onHighlight={setHighlightedId}
-        currentState={currentState}
+        currentState={faultTolerance}
       />
     </div>
   )
 }
 
-function NoFailure({ currentState }: { readonly currentState: NextFailure | null }) {
+function NoFailure({ currentState: faultTolerance }: { readonly currentState: NextFailure | null }) {
   return (
     <EmptyState title="No failure recorded">
       Kill or freeze a broker in its menu. This page then shows which partitions lost their leader, and for
       how long.
-      {currentState !== null && ` ${currentState.title}. ${currentState.text}.`}
+      {faultTolerance !== null && ` ${faultTolerance.title}. ${faultTolerance.text}.`}
     </EmptyState>
   )
 }

@@ -6,7 +6,7 @@ import { plural } from '../../lib/format-number.ts'
 /** Events count as part of a failure until this long after the node has restarted. */
 const AFTER_RECOVERY_MS = 60_000
 
-/** If several nodes stop within this time, the user has stopped the cluster. */
+/** If several nodes stop within this time, it counts as a cluster shutdown, not as a failure. */
 const CLUSTER_STOP_MS = 10_000
 
 export type FailureKind = 'killed' | 'failed' | 'frozen' | 'stopped' | 'fenced'
@@ -45,7 +45,9 @@ export interface Failure {
   readonly longestMs: number
 }
 
-/** Returns null if the events contain no failure. The map adds the partitions that still have no leader. */
+/**
+ * Returns null if the events contain no failure. Uses the cluster map to find the partitions that still have no leader.
+ */
 export function latestFailure(events: readonly ClusterEvent[], map: ClusterMap | undefined): Failure | null {
   const index = events.findLastIndex((_, place) => causeAt(events, place) !== null)
   const cause = causeAt(events, index)
@@ -96,7 +98,7 @@ export function leadersBefore(
     add(what.from, 1)
     seen.add(key)
   }
-  // The broker that is down still leads the partitions without a new leader, according to the metadata.
+  // Until a partition has a new leader, the metadata still lists the failed broker as its leader.
   const openCount = failure.lanes.filter(
     ({ topic, partition, spans }) => spans.at(-1)?.leaderId === null && !seen.has(`${topic}/${partition}`),
   ).length
@@ -131,7 +133,7 @@ function causeAt(events: readonly ClusterEvent[], index: number): FailureCause |
     return { nodeId, kind: change, timeMs }
   }
   if (what.kind !== 'broker' || what.change !== 'fenced') return null
-  // Usually, the broker is fenced because its node has failed. The earlier event is then the cause.
+  // Fencing usually follows a node failure. In that case, report the node failure as the cause.
   const last = events
     .slice(0, index)
     .findLast((earlier) => earlier.what.kind === 'node' && earlier.what.nodeId === what.brokerId)?.what
@@ -191,7 +193,7 @@ function lanesOf(
     if (what.kind !== 'leader' && what.kind !== 'available') continue
     const lane = laneOf(`${what.topic}/${what.partition}`, what.kind === 'leader' ? what.from : cause.nodeId)
     const isElected = what.kind === 'leader' && what.to >= 0
-    if (what.kind === 'leader' && !isElected) continue // the event of the next election has the duration
+    if (what.kind === 'leader' && !isElected) continue // the next election event reports the leaderless time
     const gapMs = what.afterMs ?? 0
     lane.spans.push({ untilMs: timeMs - gapMs, leaderId: lane.leaderId })
     if (gapMs > 0) lane.spans.push({ untilMs: timeMs, leaderId: null })

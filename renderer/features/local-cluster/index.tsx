@@ -7,7 +7,7 @@ import type { Command, Feature } from '../../navigation/feature.ts'
 import { pageRoutes, routes } from '../../navigation/routes.ts'
 import { LocalClusterBadge } from './local-cluster-badge.tsx'
 import { LocalClusterPage } from './local-cluster-page.tsx'
-import { canBeStarted } from './node-mark.ts'
+import { canBeStarted } from './node-status.ts'
 import { useClusterActions } from './queries.ts'
 
 /** The page of the local cluster, and commands to start and stop it. */

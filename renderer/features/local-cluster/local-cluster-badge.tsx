@@ -2,7 +2,7 @@ import { useContext } from 'react'
 import { useLocalCluster } from '../../domain/local-cluster-context.tsx'
 import { nodeName, nodesByRole } from '../../domain/node-name.ts'
 import { StaleContext } from '../../ui/stale-context.ts'
-import { nodeMark, sidebarTone } from './node-mark.ts'
+import { nodeStatusBadge, sidebarTone } from './node-status.ts'
 import './local-cluster.css'
 
 /**
@@ -17,7 +17,9 @@ export function LocalClusterBadge() {
   return (
     <span
       className="node-marks"
-      title={status.nodes.map((node) => `${nodeName(node)} ${nodeMark(node).label.toLowerCase()}`).join('\n')}
+      title={status.nodes
+        .map((node) => `${nodeName(node)} ${nodeStatusBadge(node).label.toLowerCase()}`)
+        .join('\n')}
     >
       {[...controllers, ...brokers].map((node) => (
         <i

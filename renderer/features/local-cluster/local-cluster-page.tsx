@@ -28,7 +28,7 @@ import { Switch } from '../../ui/text-field.tsx'
 import { ClientSnippets } from './client-snippets.tsx'
 import { FailureView } from './failure-view.tsx'
 import { LogTail } from './log-tail.tsx'
-import { clusterMark, clusterText, startButton } from './node-mark.ts'
+import { clusterStatusBadge, clusterText, startButton } from './node-status.ts'
 import { NodeTable } from './node-table.tsx'
 import { useClusterActions } from './queries.ts'
 import { SecuritySwitch } from './security-switch.tsx'
@@ -66,7 +66,7 @@ export function LocalClusterPage() {
           <Skeleton width={200} />
         ) : (
           <strong className="cluster-state">
-            <StateDot tone={clusterMark(status.state).tone} label={clusterText(status)} />
+            <StateDot tone={clusterStatusBadge(status.state).tone} label={clusterText(status)} />
           </strong>
         )
       }
@@ -131,7 +131,7 @@ export function LocalClusterPage() {
           {tail === 'all' && <EventFeed connectionId={LOCAL_CONNECTION_ID} />}
         </TabPanel>
       </div>
-      {tail === 'events' && status !== undefined && <ClusterScope status={status} events={events} />}
+      {tail === 'events' && status !== undefined && <StatusBarSummary status={status} events={events} />}
       {nodeActions.dialog}
       {rollingRestart.dialog}
       {dialog === 'add' && <AddBrokerDialog onClose={() => setDialog(null)} />}
@@ -148,8 +148,8 @@ export function LocalClusterPage() {
 
 type Actions = ReturnType<typeof useClusterActions>
 
-/** The start of the recorded events, the memory and the disk, in the status bar. */
-function ClusterScope({
+/** Shows in the status bar since when events are recorded, and the memory and disk usage. */
+function StatusBarSummary({
   status,
   events,
 }: {

@@ -11,7 +11,7 @@ import { formatInteger, formatPercent } from '../../lib/format-number.ts'
 import { Badge, StateDot } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { MenuButton, type MenuEntry } from '../../ui/menu.tsx'
-import { nodeMark } from './node-mark.ts'
+import { nodeStatusBadge } from './node-status.ts'
 
 export interface NodeTableProps {
   readonly nodes: readonly LocalNode[]
@@ -71,7 +71,7 @@ function NodeRow(props: NodeRowProps) {
   const { node } = props
   const isUp = node.state === 'running'
   const isController = node.role === 'controller'
-  const mark = nodeMark(node)
+  const mark = nodeStatusBadge(node)
   return (
     <tr aria-label={nodeName(node)}>
       <td>

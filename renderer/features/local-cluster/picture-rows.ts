@@ -4,7 +4,7 @@ import { isInternalTopic, type Lane, type LaneSpan } from './failure.ts'
 /** Maximum number of separate lanes. With more lanes, the internal topics share one lane. */
 const MAX_LANES = 40
 
-/** The lane of the internal topics stands for many partitions, so it is as high as this number of lanes. */
+/** Height of the merged lane of the internal topics, in normal lanes. */
 const FOLDED_HEIGHT_LANES = 3
 
 /** Leader id of a lane whose partitions have different leaders. */
@@ -57,7 +57,7 @@ function partitionsText(lanes: readonly Lane[]): string {
     : lanes.map(({ partition }) => partition).join(', ')
 }
 
-/** The merged lane has no leader from the first loss to the last election. */
+/** Merges lanes into one that is leaderless from the first leader loss to the last election. */
 function mergeLanes(lanes: readonly Lane[]): readonly LaneSpan[] {
   const gaps = lanes.map(({ spans }) => {
     const index = spans.findIndex(({ leaderId }) => leaderId === null)

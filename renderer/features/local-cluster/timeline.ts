@@ -26,7 +26,7 @@ export interface TimelineEntry {
   readonly title: string
   readonly detail: TextWithBrokers
   readonly partitionChanges: readonly PartitionChange[]
-  /** True if leaders or nodes changed, not only replicas. */
+  /** True if a leader or a node changed. False for ISR and replica changes. */
   readonly isMajor: boolean
 }
 
@@ -76,7 +76,7 @@ const NODE_TONES: Readonly<Record<Change<'node'>['change'], StateTone>> = {
 interface Part {
   readonly tone: StateTone
   readonly title: string
-  /** The text to use if this part is not the title of the entry. */
+  /** The short form, for when this change is not the first one in the entry. */
   readonly text: TextWithBrokers
   readonly detail?: TextWithBrokers
   readonly isMajor?: boolean

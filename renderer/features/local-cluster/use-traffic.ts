@@ -4,7 +4,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { nowMs } from '../../lib/now.ts'
 import type { Failure } from './failure.ts'
 
-/** Time before the failure, to compare the rates. */
+/** Length of the baseline period before the failure. */
 export const BEFORE_MS = 6_000
 
 /** Time after the failure. It is extended in large steps while partitions have no leader. */
@@ -12,7 +12,7 @@ const AFTER_STEP_MS = 30_000
 
 const INTERVAL_MS = 1_000
 
-/** The last counts arrive up to this time late. */
+/** Maximum delay with which nodes report their record counts. */
 const LATE_MS = 3_000
 
 /** The records that the cluster received around a failure, from `BEFORE_MS` before it. Undefined while they load. */

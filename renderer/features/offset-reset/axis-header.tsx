@@ -66,7 +66,7 @@ export function AxisHeader(props: AxisHeaderProps) {
   )
 }
 
-/** Space of half a label at the end of the axis, in px. */
+/** Half the width of the flag's label, in px. */
 const HALF_FLAG_PX = 34
 
 function Flag({

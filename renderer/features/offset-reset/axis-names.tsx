@@ -13,7 +13,7 @@ export interface AxisNamesProps {
   readonly isApplied: boolean
 }
 
-/** Space in px for the names of both marks, and for the time between them. */
+/** Minimum distance in px between the two markers for showing both labels and the duration. */
 const MIN_NAMES_PX = 118
 const MIN_EFFECT_PX = 270
 const MIN_EARLIEST_PX = 110

@@ -2,14 +2,15 @@ import type { GroupPoint } from '#contract/history'
 import { highestReadRate } from '../../domain/highest-read-rate.ts'
 
 /**
- * Estimates the time until the group has no lag. Assumes that the group reads with its highest rate during a backlog,
- * while producers write with the average rate. Returns null if the rates are unknown, or if the group cannot catch up.
+ * Estimates the time until the group has no lag. Assumes that the group consumes at the highest rate that it has
+ * reached with a backlog, and that producers write at their average rate. Returns null if the rates are unknown, or if
+ * the group cannot catch up.
  */
 export function catchUpMs(lagRecords: number, points: readonly GroupPoint[]): number | null {
   const read = highestReadRate(points)
   const writeRates = points.flatMap(({ writtenPerSecond }) => writtenPerSecond ?? [])
   if (read === null || writeRates.length === 0) return null
   const writtenPerSecond = writeRates.reduce((sum, rate) => sum + rate, 0) / writeRates.length
-  const spare = read - writtenPerSecond
-  return spare <= 0 ? null : Math.round((lagRecords / spare) * 1_000)
+  const spareReadRate = read - writtenPerSecond
+  return spareReadRate <= 0 ? null : Math.round((lagRecords / spareReadRate) * 1_000)
 }

@@ -9,7 +9,7 @@ export interface CommitFieldProps {
   /** The current value as text. */
   readonly text: string
   readonly placeholder?: string
-  /** Applies the text. Returns the problem with it, or null. */
+  /** Applies the text. Returns a validation error, or null. */
   readonly onCommit: (text: string) => string | null
   readonly unit?: ReactNode
   readonly width: number

@@ -46,7 +46,7 @@ export const ResetDraft = z.object({
     isCaseSensitive: z.boolean(),
     predicate: z.string(),
   }),
-  /** Topics that the group does not read. */
+  /** Topics that the user added to the plan, which the group does not read yet. */
   topics: z.array(z.string()),
   /** Null selects all partitions. */
   selected: z.array(z.object({ topic: z.string(), partition: PartitionIndex })).nullable(),
@@ -132,7 +132,7 @@ export function appliedDraft(draft: ResetDraft, appliedAtMs: number): ResetDraft
     : draft
 }
 
-/** The reason in the snapshot and in the activity log. */
+/** Describes the reset, for the label of the snapshot and for the activity log. */
 export function reasonOf(draft: ResetDraft, timeZone: TimeZone): string {
   const { strategy, timestampMs, agoMs, shiftBy, offset, sourceGroupId, file } = draft
   switch (strategy) {
@@ -162,7 +162,7 @@ function matchText({ match: { conditions, predicate } }: ResetDraft): string {
   return [...conditions.map(conditionText), ...(predicate === '' ? [] : [predicate])].join(' and ')
 }
 
-/** Where the group starts to read, for a sentence. Times of today have no date. */
+/** Returns a phrase such as `from the log start`. Omits the date if it is today. */
 export function startText(draft: ResetDraft, timeZone: TimeZone, nowMs: number): string {
   const reason = reasonOf(draft, timeZone)
   switch (draft.strategy) {
@@ -215,7 +215,7 @@ export function keyOf({ topic, partition }: PartitionId): string {
 }
 
 /** Replaces the offset of one partition. Null removes it, so that the strategy applies again. */
-export function moveOne(draft: ResetDraft, id: PartitionId, offset: number | null): ResetDraft {
+export function setManualOffset(draft: ResetDraft, id: PartitionId, offset: number | null): ResetDraft {
   const others = draft.moved.filter((row) => keyOf(row) !== keyOf(id))
   const { topic, partition } = id
   return { ...draft, moved: offset === null ? others : [...others, { topic, partition, offset }] }

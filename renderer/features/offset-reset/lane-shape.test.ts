@@ -48,7 +48,7 @@ describe('steps of a lane', () => {
     expect(perMinuteAt(lane, 170_000)).toBe(20)
   })
 
-  it('keep the base line where no records are', () => {
+  it('stay at the baseline in periods without records', () => {
     const path = stepsPath(lane, axis, { heightPx: 20, maxPerMinute: 20, fromMs: 0, toMs: 180_000 })
     expect(path).toBe('M0 20V10H100V20H200V0H300V20Z')
   })
@@ -99,20 +99,20 @@ describe('marksOf', () => {
   } as const
   const input = { planned, isSelected: true, moved: [], flagMs: 30_000, isApplied: false }
 
-  it('has the new mark at the flag, before the plan is known', () => {
+  it('shows the new offset at the dragged time until the plan has loaded', () => {
     expect(marksOf(lane, input)).toEqual({ committedMs: 150_000, newMs: 30_000, flagMs: 30_000 })
   })
 
-  it('has the new mark at the log start if the flag is before it', () => {
+  it('shows the new offset at the log start if the dragged time is earlier', () => {
     expect(marksOf({ ...lane, startMs: 45_000 }, input).newMs).toBe(45_000)
   })
 
-  it('has the mark of a moved partition at its own offset', () => {
+  it('shows a manually set offset at its own position', () => {
     const moved = [{ topic: 'orders', partition: 0, offset: 105 }]
     expect(marksOf(lane, { ...input, moved }).newMs).toBe(30_000)
   })
 
-  it('has no new mark for a partition that is not selected', () => {
+  it('shows no new offset for a partition that is not selected', () => {
     expect(marksOf(lane, { ...input, isSelected: false }).newMs).toBeNull()
   })
 })

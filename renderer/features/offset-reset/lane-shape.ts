@@ -30,7 +30,7 @@ export function offsetAt(lane: Lane, timeMs: number): number {
   return Math.round(first + (next - first) * Math.max(0, index - before))
 }
 
-/** Estimates the time of an offset. Offsets before the window are at its start, and the log end is at its end. */
+/** Estimates the time of an offset. Earlier offsets map to the start of the window, and the log end maps to its end. */
 export function timeAtOffset(lane: Lane, offset: number): number {
   const { offsets, fromMs, toMs, endOffset } = lane
   if (offset >= endOffset) return toMs
@@ -42,7 +42,7 @@ export function timeAtOffset(lane: Lane, offset: number): number {
   return fromMs + stepMs * (after - 1 + (offset - first) / Math.max(1, next - first))
 }
 
-/** Records per minute between each two known times. */
+/** Records per minute in each interval of the lane. */
 export function ratesOf({ offsets, fromMs, toMs }: Lane): readonly number[] {
   const stepMinutes = Math.max(1, toMs - fromMs) / Math.max(1, offsets.length - 1) / 60_000
   return offsets.slice(1).map((next, index) => Math.max(0, next - (offsets[index] ?? next)) / stepMinutes)

@@ -15,7 +15,7 @@ export interface LaneMarks {
   readonly committedMs: number | null
   /** Null when the partition does not change. */
   readonly newMs: number | null
-  /** Time of the flag; null if the partitions have no common start time. */
+  /** Time of the draggable marker for all partitions (the flag); null if the partitions have no common start time. */
   readonly flagMs: number | null
 }
 

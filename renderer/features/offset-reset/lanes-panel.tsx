@@ -37,7 +37,7 @@ export interface LanesPanelProps {
   readonly onActivate: (key: string) => void
   readonly onFold: (topic: string, isFolded: boolean) => void
   readonly onChange: (draft: ResetDraft) => void
-  /** Shows a draft while a mark is dragged. Null ends the drag. */
+  /** Previews a draft while the user drags a marker. Null ends the drag. */
   readonly onPreview: (draft: ResetDraft | null) => void
 }
 

@@ -22,7 +22,7 @@ describe('matchStrategy', () => {
     })
   })
 
-  it('starts the search at the latest time that the conditions require', () => {
+  it('starts the search at the highest lower time bound of the conditions', () => {
     const fromMs = (...texts: string[]) => matchStrategy(matchOf(texts), context)?.fromMs
     expect(fromMs('time >= 2 h ago')).toBe(Date.UTC(2026, 0, 2, 10))
     expect(fromMs('time >= 2 h ago', 'time > 1 h ago')).toBe(Date.UTC(2026, 0, 2, 11))
@@ -30,7 +30,7 @@ describe('matchStrategy', () => {
     expect(fromMs('time != 2 h ago')).toBeNull()
   })
 
-  it('is null without conditions and with an invalid condition, which has a reason', () => {
+  it('is null without conditions, and reports why a condition is invalid', () => {
     expect(matchStrategy(matchOf([]), context)).toBeNull()
     expect(matchStrategy(matchOf(['time > soonish']), context)).toBeNull()
     expect(matchProblem(matchOf(['desk', 'time > soonish']), context)).toContain('“soonish” is not a time')

@@ -17,7 +17,10 @@ export interface MatchConditions {
 
 type MatchStrategy = Extract<ResetStrategy, { type: 'match' }>
 
-/** Returns the strategy of the conditions, or null if there is no condition or a condition is invalid. */
+/**
+ * Builds the 'match' reset strategy from the conditions. Returns null if there is no condition or a condition is
+ * invalid.
+ */
 export function matchStrategy(match: MatchConditions, context: MatchContext): MatchStrategy | null {
   const { conditions, isCaseSensitive, predicate } = match
   if (conditions.length === 0 && predicate === '') return null
@@ -37,7 +40,7 @@ export function matchProblem(match: MatchConditions, context: MatchContext): str
   return results.find((result) => typeof result === 'string') ?? null
 }
 
-/** No older record can match, so the search starts at this time. Null without such a condition. */
+/** Returns the lower time bound of the filters, where the search starts. Null if no filter sets one. */
 function earliestMatchMs(filters: readonly RecordFilter[]): number | null {
   const times = filters
     .filter(

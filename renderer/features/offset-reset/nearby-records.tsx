@@ -17,7 +17,7 @@ export interface NearbyRecordsPanelProps {
   readonly isDragging: boolean
 }
 
-/** The records on both sides of an offset, with the line between them. */
+/** The records before and after an offset, separated by a line. */
 export function NearbyRecordsPanel({ position, isNew, counts, isDragging }: NearbyRecordsPanelProps) {
   const { data, error, refetch } = useNearbyRecords(position, { ...counts, isEnabled: !isDragging })
   if (position === null) return <section className="reset-nearby" aria-label="Records" />

@@ -36,7 +36,7 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
   const [fieldProblem, setFieldProblem] = useState<string | null>(null)
   const reset = useReset({ groupId, draft, query, fieldProblem })
   const members = useMembers(groupId) ?? query.plan?.members ?? []
-  // Consumers commit when they stop, so the plan is read again after the last one has left.
+  // Consumers commit when they stop, so reload the plan after the last member has left.
   const { refetch } = query
   const isPlanBehind = members.length === 0 && (query.plan?.members.length ?? 0) > 0 && !isApplied
   useEffect(() => {
@@ -108,7 +108,7 @@ function useDraft(groupId: string): readonly [ResetDraft, (draft: ResetDraft) =>
     keepTabOpen(path)
     setDraft(next)
   }
-  // A link with a time changes the draft once. The time is then removed from the URL.
+  // If the URL contains a time, apply it to the draft once. The time is then removed from the URL.
   const { at } = ResetSearch.parse(search)
   useEffect(() => {
     if (at === null) return

@@ -46,7 +46,7 @@ export function lagAfter(partitions: readonly PlannedOffset[]): number {
   }, 0)
 }
 
-/** The rows by topic. Folded topics have no rows for their partitions. */
+/** The rows by topic. The partitions of collapsed topics are omitted. */
 export function planRows(
   partitions: readonly PlannedOffset[],
   options: {
@@ -80,7 +80,7 @@ export function rowKeyOf(row: PlanRow): string {
   return row.kind === 'topic' ? row.topic : keyOf(row.planned)
 }
 
-/** Shows the result of a change in the rows: the previous offset is the committed one, and the new offset was applied. */
+/** Converts the result of an applied reset to plan rows, with the previous offset in the Committed column. */
 export function withResult(
   partitions: readonly PlannedOffset[],
   result: Pick<OffsetsResult, 'partitions'>,

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { PlannedOffset } from '#contract/offsets'
-import { createDraft, keyOf, moveOne, selectPartitions, strategyOf } from './draft.ts'
+import { createDraft, keyOf, selectPartitions, setManualOffset, strategyOf } from './draft.ts'
 import { parseOffsetsFile } from './offsets-file.ts'
 import { planRows, totalsOf, withResult } from './plan-rows.ts'
 import { noticesOf, scopeText } from './plan-text.ts'
@@ -107,13 +107,13 @@ describe('draft', () => {
   })
 
   it('keeps at most one manual offset per partition', () => {
-    const moved = moveOne(
-      moveOne(draft, { topic: 'orders', partition: 0 }, 3),
+    const moved = setManualOffset(
+      setManualOffset(draft, { topic: 'orders', partition: 0 }, 3),
       { topic: 'orders', partition: 0 },
       5,
     )
     expect(moved.moved).toEqual([{ topic: 'orders', partition: 0, offset: 5 }])
-    expect(moveOne(moved, { topic: 'orders', partition: 0 }, null).moved).toEqual([])
+    expect(setManualOffset(moved, { topic: 'orders', partition: 0 }, null).moved).toEqual([])
   })
 })
 

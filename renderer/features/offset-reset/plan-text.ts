@@ -36,7 +36,7 @@ export function scopeText<Row extends PartitionId>(
   return `${listNames(changed)} ${start}${rest}`
 }
 
-/** The partitions whose new offset is not the requested one, with the reason. One sentence for each reason. */
+/** Explains which partitions were clamped or left unchanged, with one sentence per reason. */
 export function noticesOf(partitions: readonly PlannedOffset[], isTime: boolean): readonly string[] {
   const notices: string[] = []
   const withNote = (note: PlannedOffset['note']) =>

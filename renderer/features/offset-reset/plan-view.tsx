@@ -10,13 +10,13 @@ import { usePageState } from '../../navigation/page-state.ts'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { StatusScope } from '../../ui/slots.tsx'
 import { AddTopic } from './add-topic.tsx'
-import { AnswerRow } from './answer-row.tsx'
 import { catchUpMs } from './catch-up.ts'
 import { CommandBar } from './command-bar.tsx'
 import { keyOf, missingValueText, type ResetDraft, startText } from './draft.ts'
 import { LanesPanel } from './lanes-panel.tsx'
 import { NearbyRecordsPanel } from './nearby-records.tsx'
 import { lagAfter, planRows, totalsOf } from './plan-rows.ts'
+import { PlanSummary } from './plan-summary.tsx'
 import { noticesOf, scopeText } from './plan-text.ts'
 import { AxisRange } from './time-axis.ts'
 import { joinedAt, useResetHistory } from './use-history.ts'
@@ -37,7 +37,7 @@ export interface PlanViewProps {
   readonly isComplete: boolean
   readonly isOutdated: boolean
   readonly problem: Error | null
-  /** For the command. */
+  /** The plan from which the CLI command is built. */
   readonly plan: ResetPlan | undefined
   readonly onChange: (draft: ResetDraft) => void
   readonly onPreview: (draft: ResetDraft | null) => void
@@ -87,7 +87,7 @@ export function PlanView(props: PlanViewProps) {
     )
   return (
     <>
-      <AnswerRow
+      <PlanSummary
         totals={totalsOf(partitions)}
         scope={
           isComplete

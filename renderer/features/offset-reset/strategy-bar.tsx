@@ -29,10 +29,10 @@ export interface StrategyBarProps {
   readonly onChange: (draft: ResetDraft) => void
 }
 
-/** Where the group starts to read. */
+/** The toolbar that selects the reset strategy and its value. */
 export function StrategyBar({ groupId, draft, isDisabled, onChange }: StrategyBarProps) {
   const bar = useRef<HTMLDivElement>(null)
-  // The page replaces the link that opened it, so the page takes the focus.
+  // The button that opened this page no longer exists, so move the focus here.
   useEffect(() => bar.current?.querySelector<HTMLElement>('[aria-checked="true"]')?.focus(), [])
   return (
     <div className="reset-bar" ref={bar} inert={isDisabled}>

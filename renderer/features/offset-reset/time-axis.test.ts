@@ -62,7 +62,7 @@ describe('fitWindow', () => {
     expect(next.fromMs).toBe(nowMs - 25.5 * MINUTE_MS)
   })
 
-  it('returns a window that the next call keeps', () => {
+  it('is stable when it is called with its own result', () => {
     for (const minutes of [0, 1, 5, 60, 999, 5_000]) {
       for (const earliestMs of [0, nowMs - 2 * MINUTE_MS, nowMs]) {
         const input = { firstMs: nowMs - minutes * MINUTE_MS, earliestMs, nowMs }

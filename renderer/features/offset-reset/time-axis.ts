@@ -17,13 +17,16 @@ export type AxisRange = z.infer<typeof AxisRange>
 const MINUTE_MS = 60_000
 const HOUR_MS = 60 * MINUTE_MS
 
-/** Free space before the first mark, as a fraction of the time from this mark to the end. */
+/** Margin before the first marker, as a fraction of the time from that marker to the end of the axis. */
 const MARGIN_BEFORE = 0.35
 
 /** A window is replaced when the marks use less than this fraction of it. */
 const MIN_USED_FRACTION = 0.3
 
-/** Maximum part of a window before the first record. The first window is chosen before that record is known. */
+/**
+ * Maximum fraction of the window before the oldest record. The initial window can exceed it, because the time of that
+ * record is not known yet.
+ */
 const MAX_EMPTY_FRACTION = 0.1
 
 /** Shortest window of `fitWindow`. */
@@ -60,7 +63,10 @@ export interface FitInput {
   readonly nowMs: number
 }
 
-/** Returns a window that shows all marks. Keeps the current window while it does so with a good resolution. */
+/**
+ * Returns a time window that shows all markers. Keeps the current window if the markers still fit and are not too close
+ * together.
+ */
 export function fitWindow(current: TimeWindow | null, { firstMs, earliestMs, nowMs }: FitInput): TimeWindow {
   const first = Math.min(nowMs, Math.max(firstMs, earliestMs))
   const usedMs = Math.max(nowMs - first, MIN_SPAN_MS)

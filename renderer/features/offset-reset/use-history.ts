@@ -46,7 +46,9 @@ export function useResetHistory(groupId: string, { fromMs, toMs }: TimeWindow): 
   }, [members.data, rates.data])
 }
 
-/** The clients that started to read at a time, or null. Times of the flag are rounded to seconds. */
+/**
+ * The clients that started to read at a time, or null. Compares whole seconds, because the selected time is rounded.
+ */
 export function joinedAt({ segments, changesMs }: ResetHistory, timeMs: number): string | null {
   const joined = segments.find(({ fromMs }) => Math.abs(fromMs - timeMs) < 1_000)
   return joined !== undefined && changesMs.includes(joined.fromMs) ? joined.label : null

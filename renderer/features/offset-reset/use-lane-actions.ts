@@ -1,7 +1,7 @@
-/** Changes of the draft with the pointer and with the keyboard. */
+/** Pointer and keyboard handlers that edit the draft. */
 import { type KeyboardEvent, type PointerEvent, type RefObject, useEffect, useMemo, useRef } from 'react'
 import type { PlannedOffset } from '#contract/offsets'
-import { keyOf, moveOne, type PartitionId, type ResetDraft, selectPartitions } from './draft.ts'
+import { keyOf, type PartitionId, type ResetDraft, selectPartitions, setManualOffset } from './draft.ts'
 import { offsetAt } from './lane-shape.ts'
 import type { LaneActions } from './partition-lane-row.tsx'
 import { neighbourOf, stepOffset } from './row-marks.ts'
@@ -39,7 +39,7 @@ export function useLaneActions(input: LaneActionsInput) {
   useEffect(() => {
     latest.current = input
   })
-  // The functions stay the same, so that unchanged rows do not re-render.
+  // The handlers keep their identity, so that unchanged rows do not re-render.
   return useMemo(() => {
     const get = () => latest.current
     const laneActions: LaneActions = {
@@ -48,11 +48,12 @@ export function useLaneActions(input: LaneActionsInput) {
         const { draft, partitions, onChange } = get()
         onChange(selectPartitions(draft, partitions, { ids, isSelected }))
       },
-      onMove: (id, offset) => get().onChange(moveOne(get().draft, id, offset)),
+      onMove: (id, offset) => get().onChange(setManualOffset(get().draft, id, offset)),
       onGrab: (id, event) => {
         const { draft, lanes } = get()
         const lane = lanes.get(keyOf(id))
-        if (lane !== undefined) drag(event, get, (timeMs) => moveOne(draft, id, offsetAt(lane, timeMs)))
+        if (lane !== undefined)
+          drag(event, get, (timeMs) => setManualOffset(draft, id, offsetAt(lane, timeMs)))
       },
       onLaneKey: (id, event) => handleLaneKey(get(), id, event),
     }
@@ -145,7 +146,7 @@ function handleLaneKey(input: LaneActionsInput, id: PartitionId, event: Keyboard
   if (event.altKey) {
     const next = Number(offset) + Math.sign(step)
     if (next >= (planned.startOffset ?? 0) && next <= (planned.endOffset ?? next))
-      onChange(moveOne(draft, id, next))
+      onChange(setManualOffset(draft, id, next))
   } else if (lane !== undefined)
-    onChange(moveOne(draft, id, stepOffset(lane, Number(offset), step * MINUTE_MS)))
+    onChange(setManualOffset(draft, id, stepOffset(lane, Number(offset), step * MINUTE_MS)))
 }

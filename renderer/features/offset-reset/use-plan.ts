@@ -19,7 +19,7 @@ const MIN_REQUEST_INTERVAL_MS = 150
 /** Refresh interval of the plan, because the committed offsets and the log end offsets change. */
 const PLAN_INTERVAL_MS = 5_000
 
-/** A plan that changes nothing, to read the offsets of the group while a strategy has no value. */
+/** A no-op plan. It loads the current offsets of the group until the user has entered a value for the strategy. */
 const NO_CHANGE: Pick<PlanInput, 'strategy' | 'selected' | 'moved'> = {
   strategy: { type: 'latest' },
   selected: [],

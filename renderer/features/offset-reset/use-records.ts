@@ -83,7 +83,7 @@ export function useNearbyRecords(
   })
 }
 
-/** The records that the page has read, for suggestions of conditions. */
+/** The records that the page has loaded. The filter field uses them for autocompletion. */
 export function shownRecords(queries: QueryClient, connectionId: ConnectionId): readonly RecordPreview[] {
   const key = connectionKey(connectionId)
   const nearby = queries.getQueriesData<NearbyRecords>({ queryKey: [...key, NEARBY] })

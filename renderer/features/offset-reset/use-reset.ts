@@ -24,7 +24,7 @@ export const AppliedReset = z.object({ result: OffsetsResult, planned: z.array(P
 export type AppliedReset = z.infer<typeof AppliedReset>
 
 /** A reset that waits until the group is empty. */
-const Waiting = z.object({ previousSnapshotId: z.string().nullable() })
+const ScheduledReset = z.object({ previousSnapshotId: z.string().nullable() })
 
 /** A failed action. The title is for example `Not restored:`. */
 export interface ResetProblem {
@@ -34,7 +34,7 @@ export interface ResetProblem {
 
 export interface Reset {
   readonly applied: AppliedReset | null
-  /** Number of members that a waiting change waits for; null if no change waits. */
+  /** Number of members that must leave before the scheduled reset runs. Null if no reset is scheduled. */
   readonly waitingFor: number | null
   readonly apply: () => void
   readonly applyWhenEmpty: () => void
@@ -44,7 +44,7 @@ export interface Reset {
   readonly finish: () => void
   readonly isBusy: boolean
   readonly problem: ResetProblem | null
-  /** Removes the problem of the last action. */
+  /** Clears the error of the last action. */
   readonly dismiss: () => void
   /** The reason why the plan cannot be applied, or null. */
   readonly disabledReason: string | null
@@ -59,7 +59,7 @@ export interface ResetInput {
   readonly groupId: string
   readonly draft: ResetDraft
   readonly query: PlanQuery
-  /** The problem with the typed value of the strategy, or null. */
+  /** The validation error of the strategy's input field, or null. */
   readonly fieldProblem: string | null
 }
 
@@ -83,7 +83,7 @@ export function useReset(input: ResetInput): Reset {
   const plannedChange = async (when: 'now' | 'when-empty') => {
     if (query.input === null || query.plan === undefined) return null
     const plan = await queries.fetchQuery({ ...planQuery(client, query.input), staleTime: 0 })
-    // Members commit all the time, and a waiting change computes its plan again.
+    // Check only an immediate reset. Active members keep committing, and a scheduled reset computes a new plan.
     if (when === 'now') assertSameCommits(query.plan.partitions, plan.partitions)
     const changes = plan.partitions.flatMap(({ topic, partition, committedOffset, newOffset }) =>
       newOffset === null || newOffset === committedOffset
@@ -199,7 +199,7 @@ function useWaiting(groupId: string, onApplied: (result: OffsetsResult) => boole
     [client, connectionId, groupId],
   )
   const { latest } = useLatest(openStream)
-  const [expected, setExpected] = usePageState<z.infer<typeof Waiting> | null>(
+  const [expected, setExpected] = usePageState<z.infer<typeof ScheduledReset> | null>(
     'reset.waiting',
     null,
     parseWaiting,
@@ -228,6 +228,6 @@ function parseApplied(value: unknown): AppliedReset | null {
   return AppliedReset.safeParse(value).data ?? null
 }
 
-function parseWaiting(value: unknown): z.infer<typeof Waiting> | null {
-  return Waiting.safeParse(value).data ?? null
+function parseWaiting(value: unknown): z.infer<typeof ScheduledReset> | null {
+  return ScheduledReset.safeParse(value).data ?? null
 }

@@ -9,7 +9,7 @@ import { linkTo, pageRoutes, routes, type Target } from '../../navigation/routes
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import type { AttentionItem } from './attention.ts'
-import type { Since } from './lag-story.ts'
+import type { Since } from './lag-history.ts'
 
 const SHOWN_ITEMS = 5
 

@@ -67,7 +67,7 @@ const itemsOf = (part: Partial<ClusterFacts>) =>
     nodes: [],
     lostControllers: [],
     groups: [],
-    stories: new Map(),
+    lagHistories: new Map(),
     outOfSyncSinceMs: null,
     ...part,
   })
@@ -115,7 +115,7 @@ describe('attentionItems', () => {
   it('explains the lag of a group that temporarily lost members', () => {
     const absence = { fromMs: 0, toMs: 22 * 60_000, memberCount: 2, usualCount: 3, isOver: true }
     const since = { timeMs: 5, isOlder: false }
-    const [item] = itemsOf({ groups: [group()], stories: new Map([['billing', { since, absence }]]) })
+    const [item] = itemsOf({ groups: [group()], lagHistories: new Map([['billing', { since, absence }]]) })
     expect(item).toMatchObject({
       reason: '1 of 3 members was away for 22 m, catches up in about 6 m',
       since,

@@ -6,7 +6,7 @@ import type { LocalNode } from '#contract/local-cluster'
 import { formatBytes, formatRate } from '../../lib/format-bytes.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { formatInteger, formatPercent, plural } from '../../lib/format-number.ts'
-import type { Absence, Since } from './lag-story.ts'
+import type { Absence, Since } from './lag-history.ts'
 
 /** A group is behind if its oldest unread record is older than this. */
 const MIN_DELAY_SECONDS = 60
@@ -22,7 +22,7 @@ type Destination =
   | { readonly page: 'broker'; readonly brokerId: number }
   | { readonly page: 'group'; readonly groupId: string }
 
-/** A problem, its reason, its start and the page with the details. */
+/** A problem with its reason, its start time and a link to the details. */
 export interface AttentionItem {
   readonly id: string
   readonly tone: 'bad' | 'notice'
@@ -34,7 +34,7 @@ export interface AttentionItem {
 }
 
 /** The history of a group that is behind. */
-export interface LagStory {
+export interface LagHistory {
   readonly since: Since | null
   readonly absence: Absence | null
 }
@@ -48,7 +48,7 @@ export interface ClusterFacts {
   /** Controllers that are down, if the quorum has no majority. */
   readonly lostControllers: readonly LocalNode[]
   readonly groups: readonly GroupFigures[]
-  readonly stories: ReadonlyMap<string, LagStory>
+  readonly lagHistories: ReadonlyMap<string, LagHistory>
   /** Start of the oldest current ISR change; null if unknown. */
   readonly outOfSyncSinceMs: number | null
 }
@@ -72,7 +72,7 @@ export function isBehind({ lagRecords, behind, memberCount, writtenPerSecond }: 
   if (lagRecords === null || lagRecords === 0 || writtenPerSecond === null) return false
   if (behind !== null && behind.seconds < MIN_DELAY_SECONDS) return false
   if (behind !== null && !behind.isMinimum) return lagRecords >= writtenPerSecond * MIN_DELAY_SECONDS
-  // The lag is older than the history. A group without members and new records is not in use.
+  // The lag is older than the history. Ignore the group if it has no members and its topics receive no records.
   return (memberCount ?? 0) > 0 || writtenPerSecond > 0
 }
 
@@ -127,7 +127,7 @@ function brokerItems({ summary, nodes }: ClusterFacts): AttentionItem[] {
   })
 }
 
-/** Replicas that are out of sync although their broker runs. */
+/** Replicas that are out of sync although their broker is up. */
 function outOfSyncItems({ summary, map, outOfSyncSinceMs }: ClusterFacts): AttentionItem[] {
   const laggingBrokers = summary.brokers.filter(
     ({ isFenced, outOfSyncCount }) => !isFenced && outOfSyncCount > 0,
@@ -155,17 +155,19 @@ function outOfSyncItems({ summary, map, outOfSyncSinceMs }: ClusterFacts): Atten
   ]
 }
 
-function groupItems({ groups, stories }: ClusterFacts): AttentionItem[] {
+function groupItems({ groups, lagHistories }: ClusterFacts): AttentionItem[] {
   return groups.filter(isBehind).map((group) => {
-    const story = stories.get(group.groupId)
+    const lagHistory = lagHistories.get(group.groupId)
     return {
       id: `group-${group.groupId}`,
       tone: 'notice',
       title: `${group.groupId} is ${formatInteger(group.lagRecords ?? 0)} behind`,
       reason: capitalized(
-        [absenceReason(story?.absence ?? null), paceReason(group)].filter((text) => text !== '').join(', '),
+        [absenceReason(lagHistory?.absence ?? null), paceReason(group)]
+          .filter((text) => text !== '')
+          .join(', '),
       ),
-      since: story?.since ?? null,
+      since: lagHistory?.since ?? null,
       destination: { page: 'group', groupId: group.groupId },
     }
   })

@@ -7,12 +7,12 @@ import { formatInteger } from '../../lib/format-number.ts'
 import { PLOT_TOP, TIME_AXIS_HEIGHT, VALUE_AXIS_WIDTH } from '../../ui/charts/axis.ts'
 import type { Series, TimeRange } from '../../ui/charts/time-series.ts'
 import { TimeSeriesChart } from '../../ui/charts/time-series-chart.tsx'
-import type { LagStory } from './attention.ts'
-import { absenceText } from './lag-story.ts'
+import type { LagHistory } from './attention.ts'
+import { absenceText } from './lag-history.ts'
 import { type ClusterPoint, lagTrendText } from './lag-trend.ts'
 import { useClusterHistory } from './use-history.ts'
 
-/** The lines are interrupted if no sample exists for this time. */
+/** A line has a gap if two samples are further apart than this. */
 const GAP_MS = 180_000
 
 const THROUGHPUT_COLORS = ['var(--text-secondary)', 'var(--cat-5)']
@@ -21,7 +21,7 @@ const LAG_COLORS = ['var(--cat-5)']
 const NO_POINTS: readonly ClusterPoint[] = []
 
 /** Throughput and total lag of the last hour. Both charts have the same time axis and crosshair. */
-export function HistoryCharts({ stories }: { readonly stories: ReadonlyMap<string, LagStory> }) {
+export function HistoryCharts({ lagHistories }: { readonly lagHistories: ReadonlyMap<string, LagHistory> }) {
   const { data, error } = useClusterHistory()
   const [crosshair] = useState(() => createStore<number | null>(null))
   const points = data?.points ?? NO_POINTS
@@ -41,7 +41,7 @@ export function HistoryCharts({ stories }: { readonly stories: ReadonlyMap<strin
     (timesMs.at(-1) ?? 0) < (data?.range.toMs ?? 0) - GAP_MS ? null : (series[0]?.values.at(-1) ?? null)
   const produced = currentValue(throughput)
   const lagRecords = currentValue(lag)
-  const [absent] = [...stories].flatMap(([groupId, { absence }]) =>
+  const [absent] = [...lagHistories].flatMap(([groupId, { absence }]) =>
     absence === null ? [] : [{ text: absenceText(groupId, absence), span: absence }],
   )
   const isLoading = data === undefined && error === null

@@ -1,8 +1,8 @@
 import type { ClusterEvent, ClusterMap } from '#contract/cluster-map'
 
 /**
- * Returns the time of the first ISR change that still has an effect: a replica left the ISR, its broker runs, and the
- * replica is still out of sync. Returns null if the change is not in the events.
+ * Returns the earliest time at which a replica that is still out of sync left the ISR. Ignores replicas on brokers that
+ * are down. Returns null if the change is not in the events.
  */
 export function outOfSyncSince(map: ClusterMap, events: readonly ClusterEvent[]): number | null {
   const downBrokerIds = new Set(map.brokers.filter(({ isDown }) => isDown).map(({ id }) => id))
@@ -16,7 +16,7 @@ export function outOfSyncSince(map: ClusterMap, events: readonly ClusterEvent[])
     ),
   )
   let sinceMs: number | null = null
-  // The newest event of a replica is the change that still has an effect.
+  // Only the newest event of each replica matters.
   for (const { timeMs, what } of events.toReversed()) {
     if (missing.size === 0) break
     if (what.kind !== 'inSync') continue

@@ -25,7 +25,7 @@ import { GroupTable } from './group-table.tsx'
 import { HistoryCharts } from './history-charts.tsx'
 import { outOfSyncSince } from './out-of-sync-since.ts'
 import { TopicTable } from './topic-table.tsx'
-import { useGroupFigures, useLagStories } from './use-history.ts'
+import { useGroupFigures, useLagHistories } from './use-history.ts'
 import './overview.css'
 
 /** Maximum number of topics whose statistics are loaded. */
@@ -34,7 +34,7 @@ const MAX_RANKED_TOPICS = 2_000
 /** Maximum number of topics whose statistics are refreshed every few seconds. */
 const MAX_LIVE_TOPICS = 100
 
-/** The table of the groups has as many rows as the table of the brokers next to it, but at least this number. */
+/** The group table has as many rows as the broker table next to it, but at least this number. */
 const MIN_GROUP_ROWS = 5
 
 const NO_BROKERS: readonly number[] = []
@@ -46,7 +46,7 @@ export function OverviewPage() {
   const topics = useQuery(topicQueries.list(client, connection.id))
   const groups = useQuery(groupQueries.list(client, connection.id))
   const figures = useGroupFigures()
-  const stories = useLagStories(figures.data ?? [])
+  const lagHistories = useLagHistories(figures.data ?? [])
   const nodes = useLocalNodes()
   const replicas = useReplicaProblems(summary)
   const visibleTopics = useMemo(() => topics.data?.filter(({ isInternal }) => !isInternal), [topics.data])
@@ -58,7 +58,14 @@ export function OverviewPage() {
   const items =
     summary === undefined
       ? []
-      : attentionItems({ summary, nodes, lostControllers, groups: figures.data ?? [], stories, ...replicas })
+      : attentionItems({
+          summary,
+          nodes,
+          lostControllers,
+          groups: figures.data ?? [],
+          lagHistories,
+          ...replicas,
+        })
   return (
     <Page
       title="Overview"
@@ -68,7 +75,7 @@ export function OverviewPage() {
       <UnsavedSamplesStrip />
       <PageScroll>
         <div className="overview">
-          <HistoryCharts stories={stories} />
+          <HistoryCharts lagHistories={lagHistories} />
           {query.isError && summary === undefined ? (
             <Failure
               what="Brokers, groups and topics"

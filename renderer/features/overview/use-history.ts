@@ -9,8 +9,8 @@ import { useConnectionId } from '../../domain/connection-context.tsx'
 import { connectionKey } from '../../domain/queries.ts'
 import { nowMs } from '../../lib/now.ts'
 import type { TimeRange } from '../../ui/charts/time-series.ts'
-import { isBehind, type LagStory } from './attention.ts'
-import { findAbsence, lagSince } from './lag-story.ts'
+import { isBehind, type LagHistory } from './attention.ts'
+import { findAbsence, lagSince } from './lag-history.ts'
 
 const HOUR_MS = 3_600_000
 const SAMPLE_INTERVAL_MS = 10_000
@@ -18,7 +18,7 @@ const CHART_POINTS = 180
 const SPARKLINE_POINTS = 60
 
 /** Maximum number of groups whose history is loaded. */
-const MAX_STORIES = 5
+const MAX_LAG_HISTORIES = 5
 
 const historyKey = (id: ConnectionId) => [...connectionKey(id), 'history'] as const
 
@@ -80,20 +80,20 @@ export function useTopicHistory(topics: readonly string[]): ReadonlyMap<string, 
 const NO_HISTORY: ReadonlyMap<string, readonly (number | null)[]> = new Map()
 
 /** Returns when each lagging group fell behind, and whether it had lost members. */
-export function useLagStories(groups: readonly GroupFigures[]): ReadonlyMap<string, LagStory> {
+export function useLagHistories(groups: readonly GroupFigures[]): ReadonlyMap<string, LagHistory> {
   const client = useClient()
   const connectionId = useConnectionId()
   const ids = groups
     .filter(isBehind)
-    .slice(0, MAX_STORIES)
+    .slice(0, MAX_LAG_HISTORIES)
     .map(({ groupId }) => groupId)
   return useQueries({
-    queries: ids.map((groupId) => storyQuery(client, connectionId, groupId)),
-    combine: combineStories,
+    queries: ids.map((groupId) => lagHistoryQuery(client, connectionId, groupId)),
+    combine: combineLagHistories,
   })
 }
 
-function storyQuery(client: AppClient, connectionId: ConnectionId, groupId: string) {
+function lagHistoryQuery(client: AppClient, connectionId: ConnectionId, groupId: string) {
   return queryOptions({
     queryKey: [...historyKey(connectionId), 'story', groupId],
     queryFn: async ({ signal }) => {
@@ -111,8 +111,8 @@ function storyQuery(client: AppClient, connectionId: ConnectionId, groupId: stri
   })
 }
 
-function combineStories(
-  results: readonly { readonly data: (LagStory & { readonly groupId: string }) | undefined }[],
-): ReadonlyMap<string, LagStory> {
+function combineLagHistories(
+  results: readonly { readonly data: (LagHistory & { readonly groupId: string }) | undefined }[],
+): ReadonlyMap<string, LagHistory> {
   return new Map(results.flatMap(({ data }) => (data === undefined ? [] : [[data.groupId, data]])))
 }

@@ -9,7 +9,7 @@ import { DataTable } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { type FieldRow, fieldRows } from './field-rows.ts'
 import { subjectQueries } from './queries.ts'
-import { changeMark } from './schema-text.ts'
+import { changeLabel } from './schema-text.ts'
 import type { VersionChangesProps } from './version-changes.tsx'
 
 const fieldColumns: readonly Column<FieldRow>[] = [
@@ -42,7 +42,7 @@ const fieldColumns: readonly Column<FieldRow>[] = [
     header: 'Change',
     width: 130,
     cell: ({ changes }) => {
-      const text = changes.map(changeMark).join(', ')
+      const text = changes.map(changeLabel).join(', ')
       return (
         <strong className="truncate field-change" title={text}>
           {text}

@@ -4,7 +4,7 @@ import type { DraftCheck, SchemaText } from '#contract/schemas'
 import type { ConnectionId } from '#contract/values'
 import { schemaQueries } from '../../domain/queries.ts'
 
-/** The groups that read a subject change slowly, and the service samples records to find their versions. */
+/** The interval is long, because usage changes slowly and each request samples records. */
 const USAGE_INTERVAL_MS = 15_000
 const VERSIONS_INTERVAL_MS = 10_000
 /** Cache results only briefly: drafts are large, and each edit makes the result obsolete. */

@@ -8,7 +8,7 @@ import type { SubjectUsage } from './queries.ts'
 
 /** The schemas that the latest version uses, and the schemas that use this subject. */
 export function ReferencesTab({ usage }: { readonly usage: UseQueryResult<SubjectUsage> }) {
-  if (usage.data === undefined) return <UsageWait usage={usage} what="The references" />
+  if (usage.data === undefined) return <UsagePlaceholder usage={usage} what="The references" />
   const { references, referencedBy } = usage.data
   return (
     <PageScroll>
@@ -41,13 +41,13 @@ export function ReferencesTab({ usage }: { readonly usage: UseQueryResult<Subjec
   )
 }
 
-export interface UsageWaitProps {
+export interface UsagePlaceholderProps {
   readonly usage: UseQueryResult<SubjectUsage>
   readonly what: string
 }
 
 /** Shown until the usage of a subject is loaded. */
-export function UsageWait({ usage, what }: UsageWaitProps) {
+export function UsagePlaceholder({ usage, what }: UsagePlaceholderProps) {
   if (usage.isError) return <Failure what={what} error={usage.error} onRetry={() => void usage.refetch()} />
   return (
     <PageScroll>

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest'
 import type { FieldChange } from '#contract/schemas'
-import { changeMark, changesInWords } from './schema-text.ts'
+import { changeLabel, changesInWords } from './schema-text.ts'
 
 const change = (kind: FieldChange['change'], before: string | null = null): FieldChange => ({
   path: 'amount',
@@ -18,8 +18,8 @@ it('counts the changes of each kind', () => {
 })
 
 it('names the previous type, name and default of a field', () => {
-  expect(changeMark(change('type', 'int'))).toBe('was int')
-  expect(changeMark(change('renamed', 'total'))).toBe('was total')
-  expect(changeMark(change('default', '0'))).toBe('default was 0')
-  expect(changeMark(change('default'))).toBe('default added')
+  expect(changeLabel(change('type', 'int'))).toBe('was int')
+  expect(changeLabel(change('renamed', 'total'))).toBe('was total')
+  expect(changeLabel(change('default', '0'))).toBe('default was 0')
+  expect(changeLabel(change('default'))).toBe('default added')
 })

@@ -74,7 +74,7 @@ export function changesInWords(changes: readonly FieldChange[]): string {
 }
 
 /** Returns the difference of one field, for example `added` or `was int`. */
-export function changeMark({ change, before }: FieldChange): string {
+export function changeLabel({ change, before }: FieldChange): string {
   switch (change) {
     case 'added':
     case 'removed':

@@ -14,7 +14,7 @@ import { Skeleton } from '../../ui/skeleton.tsx'
 import { Inspector } from '../../ui/slots.tsx'
 import { fieldRows } from './field-rows.ts'
 import { subjectQueries } from './queries.ts'
-import { changeMark, LEVEL_LABELS, TYPE_LABELS } from './schema-text.ts'
+import { changeLabel, LEVEL_LABELS, TYPE_LABELS } from './schema-text.ts'
 import type { SubjectRow } from './subject-row.ts'
 import type { SubjectActions } from './use-subject-actions.tsx'
 import { VersionChanges } from './version-changes.tsx'
@@ -147,7 +147,7 @@ function Fields({ subject, latest, previous }: FieldsProps) {
           <td className="secondary truncate" title={type}>
             {type}
           </td>
-          <td className="number-column">{changes.map(changeMark).join(', ')}</td>
+          <td className="number-column">{changes.map(changeLabel).join(', ')}</td>
         </tr>
       ))}
       {rows.length > SHOWN_FIELDS && (

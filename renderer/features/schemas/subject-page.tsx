@@ -38,10 +38,10 @@ export function SubjectPage() {
   const { params } = useCurrentPage()
   const subject = params['subject'] ?? ''
   // Reset the state when the subject changes.
-  return <OneSubject key={subject} subject={subject} />
+  return <SubjectContent key={subject} subject={subject} />
 }
 
-function OneSubject({ subject }: { readonly subject: string }) {
+function SubjectContent({ subject }: { readonly subject: string }) {
   const client = useClient()
   const connectionId = useConnectionId()
   const versions = useQuery(subjectQueries.versions(client, connectionId, subject))

@@ -1,4 +1,4 @@
-/** Positions in the text of a schema. The text may have changed since a position was determined. */
+/** Positions in the text of a schema. The text might have changed since a position was determined. */
 import type { TextEdit, TextPosition } from '#contract/schemas'
 import type { TextRange } from '../../ui/code-editor/code-editor-props.ts'
 

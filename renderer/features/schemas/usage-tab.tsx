@@ -4,11 +4,11 @@ import { TopicLink } from '../../domain/topic-link.tsx'
 import { PageScroll } from '../../ui/page.tsx'
 import { GroupImpact } from './evolve/group-impact.tsx'
 import type { SubjectUsage } from './queries.ts'
-import { UsageList, UsageWait } from './references-tab.tsx'
+import { UsageList, UsagePlaceholder } from './references-tab.tsx'
 
 /** The topics with this schema, and the groups that still have to read records of each version. */
 export function UsageTab({ usage }: { readonly usage: UseQueryResult<SubjectUsage> }) {
-  if (usage.data === undefined) return <UsageWait usage={usage} what="The topics and groups" />
+  if (usage.data === undefined) return <UsagePlaceholder usage={usage} what="The topics and groups" />
   const { topics, groups } = usage.data
   return (
     <PageScroll>

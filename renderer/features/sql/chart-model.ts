@@ -25,7 +25,7 @@ export interface ChartModel {
   readonly note: string
 }
 
-/** Connects the chart with the grid. Both values are labels of points. */
+/** Links the hovered point of the chart to the active row of the grid. Both are identified by their x-axis label. */
 export interface Crosshair {
   readonly highlightedLabel: string | undefined
   readonly onPointHover: (label: string) => void

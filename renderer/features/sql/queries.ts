@@ -5,7 +5,7 @@ import type { ConnectionId } from '#contract/values'
 import { HAS_RECORDS } from '../../domain/use-masking.ts'
 
 const COLUMNS_LIFETIME_MS = 60_000
-/** A topic without fields may still be empty. Its columns are read again, with a longer pause each time. */
+/** A topic without fields might have no records yet. So its columns are reloaded, with exponential backoff. */
 const COLUMNS_RETRY_MS = 1_000
 const MAX_COLUMNS_READS = 10
 const SCAN_INTERVAL_MS = 30_000

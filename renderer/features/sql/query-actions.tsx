@@ -17,7 +17,7 @@ import { TextField } from '../../ui/text-field.tsx'
 import { HistoryDialog } from './history-dialog.tsx'
 import { sqlQueries } from './queries.ts'
 import { changeQueryState, newQuery, queryLink, readQueryState } from './query-tabs.ts'
-import { useSqlChange } from './use-sql-change.ts'
+import { useSqlMutation } from './use-sql-mutation.ts'
 
 export interface QueryActionsProps {
   readonly path: string
@@ -36,11 +36,11 @@ export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll 
   const saved = useQuery(sqlQueries.saved(client)).data ?? []
   const [dialog, setDialog] = useState<'history' | 'save' | 'delete' | 'snapshots' | null>(null)
   const [name, setName] = useState(savedName ?? '')
-  const change = useSqlChange((task: () => Promise<unknown>) => task().then(() => setDialog(null)))
-  const problem = change.error && errorMessage(change.error)
+  const mutation = useSqlMutation((task: () => Promise<unknown>) => task().then(() => setDialog(null)))
+  const problem = mutation.error && errorMessage(mutation.error)
   const close = () => {
     setDialog(null)
-    change.reset()
+    mutation.reset()
   }
   const saveAs = async (target: string) => {
     await client.sql.save({ name: target, text })
@@ -57,7 +57,7 @@ export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll 
   const save = () =>
     savedName === undefined
       ? setDialog('save')
-      : change.mutate(() => saveAs(savedName), { onError: () => setDialog('save') })
+      : mutation.mutate(() => saveAs(savedName), { onError: () => setDialog('save') })
   const remove = () => {
     changeQueryState(path, { draft: text })
     return client.sql.save({ name: savedName ?? '', text: null })
@@ -77,7 +77,7 @@ export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll 
   const confirmation = {
     isDanger: true,
     confirmLabel: 'Delete',
-    isBusy: change.isPending,
+    isBusy: mutation.isPending,
     problem,
     onCancel: close,
   }
@@ -127,13 +127,13 @@ export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll 
           isOpen
           title="Save query"
           onClose={close}
-          onSubmit={() => change.mutate(() => saveAs(newName))}
+          onSubmit={() => mutation.mutate(() => saveAs(newName))}
           result={problem && <DialogProblem>{problem}</DialogProblem>}
           footer={
             <DialogFooter
               confirmLabel={isTaken ? 'Replace' : 'Save'}
               isDanger={isTaken}
-              isBusy={change.isPending}
+              isBusy={mutation.isPending}
               disabledReason={nameProblem}
               onCancel={close}
             />
@@ -154,7 +154,7 @@ export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll 
         <ConfirmDialog
           {...confirmation}
           title="Delete the saved query"
-          onConfirm={() => change.mutate(remove)}
+          onConfirm={() => mutation.mutate(remove)}
         >
           Loupe deletes {savedName}.sql. The text stays in this tab.
         </ConfirmDialog>
@@ -163,7 +163,7 @@ export function QueryActions({ path, text, savedName, runLabel, onRun, onRunAll 
         <ConfirmDialog
           {...confirmation}
           title="Delete all snapshots"
-          onConfirm={() => change.mutate(() => client.sql.deleteSnapshots({}))}
+          onConfirm={() => mutation.mutate(() => client.sql.deleteSnapshots({}))}
         >
           Loupe deletes its copies of topics from this machine. The next query reads its topics from Kafka
           again.

@@ -13,7 +13,7 @@ import { linkTo, type PageRoute, type Target } from '../../navigation/routes.ts'
 import { tabStore } from '../../navigation/tab-store.ts'
 
 export const sqlRoute: PageRoute = { name: 'sql', path: '/c/$connectionId/sql' }
-/** The name is the name of a saved query, or `~2` for a query that is not saved. */
+/** The route parameter is the name of a saved query, or an id such as `~2` for an unsaved query. */
 export const queryRoute: PageRoute = { name: 'sqlQuery', path: '/c/$connectionId/sql/$name' }
 
 const QueryState = z.object({

@@ -11,7 +11,7 @@ import { Dialog, DialogFooter, DialogProblem } from '../../ui/dialog.tsx'
 import { SuggestField } from '../../ui/suggest-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { sqlQueries } from './queries.ts'
-import { useSqlChange } from './use-sql-change.ts'
+import { useSqlMutation } from './use-sql-mutation.ts'
 
 export const FORMAT_NAMES = { csv: 'CSV', json: 'JSON', ndjson: 'NDJSON', parquet: 'Parquet' } as const
 
@@ -34,7 +34,7 @@ export function ExportDialog({
   const [file, setFile] = useState(`result.${format}`)
   const running = useRef<AbortController>(null)
   useEffect(() => () => running.current?.abort(), [])
-  const { mutate, isPending, error } = useSqlChange(async () => {
+  const { mutate, isPending, error } = useSqlMutation(async () => {
     running.current = new AbortController()
     const { filePath } = await client.sql.export({ runId, format, file: file.trim() }, running.current)
     onDone(`${plural(rowCount, 'row')} written to ${filePath}`)
@@ -76,7 +76,7 @@ export function ProduceDialog({ runId, rowCount, onClose, onDone }: ResultDialog
     .map(({ name }) => name)
   const [topic, setTopic] = useState('')
   const records = plural(rowCount, 'record')
-  const { mutate, isPending, error } = useSqlChange(async () => {
+  const { mutate, isPending, error } = useSqlMutation(async () => {
     const answer = await confirm({
       title: 'Produce records',
       description: `Loupe writes ${records} to ${topic}.`,

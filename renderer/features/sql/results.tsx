@@ -27,7 +27,7 @@ import { ResultChart } from './result-chart.tsx'
 import { ExportDialog, FORMAT_NAMES, ProduceDialog } from './result-dialogs.tsx'
 import { ResultGrid } from './result-grid.tsx'
 import { snapshotTime } from './scan-text.ts'
-import { useSqlChange } from './use-sql-change.ts'
+import { useSqlMutation } from './use-sql-mutation.ts'
 
 const VIEWS = ['Grid', 'Chart', 'Both', 'JSON'].map((label) => ({ value: label, label }))
 /** Limits the memory use of the UI. Exports still include all rows. */
@@ -81,7 +81,7 @@ function Result({
   const view = rowCount === 0 && chosenView !== 'JSON' ? 'Grid' : chosenView
   const [dialog, setDialog] = useState<SqlExportFormat | 'produce' | null>(null)
   const [message, setMessage] = useState('')
-  const pin = useSqlChange(() => client.sql.pin({ runId: run.id, isPinned: !run.isPinned }))
+  const pin = useSqlMutation(() => client.sql.pin({ runId: run.id, isPinned: !run.isPinned }))
   const pages = useInfiniteQuery({
     queryKey: ['sql', 'rows', run.id, useMaskingKey()],
     queryFn: ({ pageParam, signal }) => client.sql.rows({ runId: run.id, offset: pageParam }, { signal }),

@@ -37,7 +37,10 @@ export function scanText(scans: Scans): { readonly title: string; readonly detai
   }
 }
 
-/** The hints after the conditions of a statement. `start` is the position of the statement in the editor. */
+/**
+ * Inline editor hints that show how many records each condition skips. `start` is the position of the statement in the
+ * editor.
+ */
 export function conditionHints(scans: Scans, start: number) {
   return scans.flatMap(({ textOffset, skippedCount }) =>
     textOffset === null || skippedCount === 0

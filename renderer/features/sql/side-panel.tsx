@@ -17,7 +17,10 @@ import { type TableActions, TablesTree } from './tables-tree.tsx'
 const DRAFTS_FOLDER = '~drafts'
 const MAX_DRAFT_LABEL_LENGTH = 200
 
-/** Tables and saved queries. It does not render while the user types, because a cluster can have many topics. */
+/**
+ * Tables and saved queries. It is memoized, so that it does not re-render while the user types, because a cluster can
+ * have many topics.
+ */
 export const SidePanel = memo(function SidePanel(actions: TableActions) {
   const [tab, setTab] = usePageState('side', 'tables', asText)
   const [text, setText] = usePageState('sideFilter', '', asText)

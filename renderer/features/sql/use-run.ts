@@ -62,7 +62,7 @@ export function useRun(path: string) {
     try {
       for (span of spans) {
         const statement = statementOf(connectionId, span.text, parameters)
-        // The run reports the same error, and adds it to the history.
+        // Ignore a failed estimate. The run reports the same error and adds it to the history.
         const scans =
           scope === null ? await cache.fetchQuery(sqlQueries.explain(client, statement)).catch(() => []) : []
         signal.throwIfAborted()
@@ -85,7 +85,7 @@ export function useRun(path: string) {
       controllers.get(path)?.abort()
       setState({ type: 'stopped' })
     },
-    /** Removes the error or question after an edit. */
+    /** Clears the error or the scope prompt after an edit. */
     dismiss: () => {
       if (!controllers.has(path)) setState(IDLE)
     },

@@ -17,7 +17,7 @@ export function WelcomePage() {
   const [isExplained, setIsExplained] = useState(false)
   const latestUpdate = useRef(update)
   latestUpdate.current = update
-  // The user can also leave the page with the side bar or a link.
+  // Mark the welcome page as seen on unmount, because the user can also leave it with the side bar or a link.
   useEffect(() => () => void latestUpdate.current({ hasSeenWelcome: true }), [])
   const leave = (target: ReturnType<typeof routes.overview>) => {
     openPage(target)

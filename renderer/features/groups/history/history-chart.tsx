@@ -92,8 +92,8 @@ function HistoryLines({
     const lag = lineOf(points, 'lagRecords')
     const read = lineOf(points, 'readPerSecond')
     const writeRateLine = lineOf(points, 'writtenPerSecond')
-    const lagTop = topOf(lag)
-    const rateTop = topOf([...read, ...writeRateLine])
+    const lagTop = axisMaximumOf(lag)
+    const rateTop = axisMaximumOf([...read, ...writeRateLine])
     const lagScale = { ...range, top: lagTop ?? 1 }
     const rateScale = { ...range, top: rateTop ?? 1 }
     return {
@@ -135,13 +135,13 @@ function lineOf(
   return points.map((point) => ({ timeMs: point.timeMs, value: point[name] }))
 }
 
-/** Returns null without values. */
-function topOf(points: readonly LinePoint[]): number | null {
+/** Returns the upper bound of the y-axis, or null if there are no values. */
+function axisMaximumOf(points: readonly LinePoint[]): number | null {
   const values = points.flatMap(({ value }) => value ?? [])
   return values.length === 0 ? null : roundUp(values.reduce((most, value) => Math.max(most, value), 0))
 }
 
-/** Labels closer to the end of the axis would cover `now`. */
+/** Ticks beyond this fraction of the axis get no label, because it would overlap the label "now". */
 const MAX_TICK_FRACTION = 0.94
 
 function Ticks({ range }: { readonly range: TimeRange }) {

@@ -40,7 +40,7 @@ describe('HistoryCursor', () => {
     expect(open).toHaveBeenCalledWith(expect.objectContaining({ timeMs: START_MS + MINUTE_MS }))
   })
 
-  it('opens the menu of a change for a right-click next to it', async () => {
+  it('snaps a right-click to a nearby change, and opens its menu', async () => {
     const { open, slider } = await renderCursor()
     await slider.click({ button: 'right', position: { x: 203, y: 50 } })
     expect(open).toHaveBeenCalledWith(expect.objectContaining({ timeMs: START_MS + 2 * MINUTE_MS + 500 }))

@@ -9,7 +9,7 @@ export const PLOT_HEIGHT = 100
 
 export interface LinePoint {
   readonly timeMs: number
-  /** Null interrupts the line. */
+  /** Null leaves a gap in the line. */
   readonly value: number | null
 }
 
@@ -23,7 +23,7 @@ export interface Scale {
 /** Shortest time axis. */
 const MIN_SPAN_MS = 5 * 60_000
 
-/** Returns the range without the time before the first sample, so that a new history uses the whole width. */
+/** Trims the start of the range to the first sample, so that a new history uses the whole width. */
 export function sampledRange(points: readonly GroupPoint[], { fromMs, toMs }: TimeRange): TimeRange {
   const first = points.find(({ lagRecords, readPerSecond }) => (lagRecords ?? readPerSecond) !== null)
   if (first === undefined) return { fromMs, toMs }

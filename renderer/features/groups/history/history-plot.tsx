@@ -6,9 +6,9 @@ import { PLOT_HEIGHT, PLOT_WIDTH } from './history-lines.ts'
 export interface HistoryPlotProps {
   readonly className: string
   readonly range: TimeRange
-  /** Null without values. */
+  /** The upper bound of the y-axis, or null if there are no values. */
   readonly top: number | null
-  /** The text after the value at the top, for example `/s`. */
+  /** The unit for the top label of the y-axis, for example `/s`. */
   readonly unit?: string
   /** Draws a dashed line at these times. */
   readonly changesMs: readonly number[]

@@ -19,7 +19,7 @@ export interface MomentMenu {
   readonly element: ReactNode
 }
 
-/** The menu for a time in the history of a group. */
+/** The context menu for a point in time in the history chart of a group. */
 export function useMomentMenu(groupId: string): MomentMenu {
   const connectionId = useConnectionId()
   const openPage = useOpenPage()

@@ -1,9 +1,9 @@
-/** Finds the problems of a draft in its text, and corrects them. */
+/** Locates the problems of a draft in its text, and provides quick fixes. */
 import type { CompatibilityProblem } from '#contract/schemas'
 import type { TextProblem, TextRange } from '../../../ui/code-editor/code-editor-props.ts'
 import { editedRange, moveRange, tokenAt } from '../text-range.ts'
 import type { Evolution } from './use-evolution.ts'
-import { problemsInForce } from './verdict-text.ts'
+import { problemsAtEffectiveLevel } from './verdict-text.ts'
 
 /** The syntax error of the draft, or the reasons why it breaks the effective compatibility level. */
 export function draftProblems(evolution: Evolution): readonly TextProblem[] {
@@ -14,7 +14,7 @@ export function draftProblems(evolution: Evolution): readonly TextProblem[] {
     const range = position === null ? null : currentRange(evolution, tokenAt(check.draft.text, position))
     return range === null ? [] : [{ ...range, message }]
   }
-  return problemsInForce(evolution).flatMap((problem) => {
+  return problemsAtEffectiveLevel(evolution).flatMap((problem) => {
     const range = rangeOfProblem(evolution, problem)
     if (range === null) return []
     const onFix = fixOf(evolution, problem)
@@ -22,7 +22,10 @@ export function draftProblems(evolution: Evolution): readonly TextProblem[] {
   })
 }
 
-/** Returns the range in the current text. Null if that text has changed, or exists only in the registered version. */
+/**
+ * Returns the range in the current text. Null if the user has edited that range, or if the problem is in the registered
+ * version only.
+ */
 export function rangeOfProblem(
   evolution: Evolution,
   { position }: Pick<CompatibilityProblem, 'position'>,

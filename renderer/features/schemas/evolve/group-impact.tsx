@@ -2,7 +2,7 @@ import type { LaggingGroup } from '#contract/schemas'
 import { GroupLink } from '../../../domain/topic-link.tsx'
 import { cx } from '../../../lib/cx.ts'
 import { formatInteger } from '../../../lib/format-number.ts'
-import { aheadColumns } from './ahead-columns.ts'
+import { unreadRecordColumns } from './unread-record-columns.ts'
 import './evolve.css'
 
 export interface GroupImpactProps {
@@ -13,7 +13,7 @@ export interface GroupImpactProps {
 
 /** The number of records of each version that the groups still have to read. */
 export function GroupImpact({ title, groups }: GroupImpactProps) {
-  const columns = aheadColumns(groups)
+  const columns = unreadRecordColumns(groups)
   return (
     <table className="result-table">
       <thead>

@@ -7,7 +7,9 @@ import type { Evolution } from './use-evolution.ts'
 import type { VerdictProps } from './verdict.tsx'
 import { reasonOf, versionsOf } from './verdict-text.ts'
 
-/** The effect of the draft on each compatibility level. A click on a reason goes to its line. */
+/**
+ * The effect of the draft on each compatibility level. Clicking a reason moves the cursor to its line in the editor.
+ */
 export function LevelTable({ evolution, goTo }: VerdictProps) {
   const { check, latest, level } = evolution
   if (latest === undefined || !evolution.isStored || check?.result.type !== 'valid') return null

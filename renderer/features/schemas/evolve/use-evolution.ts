@@ -27,7 +27,9 @@ export interface Evolution {
   readonly latest: SchemaVersion | undefined
   /** The effective compatibility level. */
   readonly level: CompatibilityLevel
-  /** The last result. Its draft can be older than `draft`. Undefined until the first result. */
+  /**
+   * The result of the last compatibility check. It can belong to an earlier draft. Undefined until the first result.
+   */
   readonly check: CheckedDraft | undefined
   /** True if `check` belongs to `draft`. */
   readonly isCurrent: boolean

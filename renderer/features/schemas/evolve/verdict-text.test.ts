@@ -6,7 +6,7 @@ import {
   type SchemaVersion,
 } from '#contract/schemas'
 import type { Evolution } from './use-evolution.ts'
-import { problemsInForce, reasonOf, shortReason, verdictOf, versionsOf } from './verdict-text.ts'
+import { problemsAtEffectiveLevel, reasonOf, shortReason, verdictOf, versionsOf } from './verdict-text.ts'
 
 const draft = { type: 'AVRO', text: '"int"', references: [] } as const
 const latest: SchemaVersion = { ...draft, references: [], version: 2, id: 7, isDeleted: false }
@@ -73,9 +73,9 @@ describe('verdictOf', () => {
   })
 })
 
-it('problemsInForce reports a problem once if several versions share it', () => {
+it('problemsAtEffectiveLevel reports a problem once if several versions share it', () => {
   const problems = [problem(2, 'Same.'), problem(1, 'Same.'), problem(1, 'Other.')]
-  expect(problemsInForce(evolution(valid(problems))).map(({ message }) => message)).toEqual([
+  expect(problemsAtEffectiveLevel(evolution(valid(problems))).map(({ message }) => message)).toEqual([
     'Same.',
     'Other.',
   ])
@@ -95,7 +95,7 @@ it('reasonOf counts distinct reasons, or all problems if the list is truncated',
   expect(reasonOf({ level: 'FULL', problemCount: 250, problems })).toBe('A is new (+249)')
 })
 
-it('versionsOf lists a few versions, and counts many', () => {
+it('versionsOf lists short sets of versions, and shows only a count for longer ones', () => {
   expect(versionsOf([problem(2, ''), problem(1, ''), problem(2, '')])).toBe('1, 2')
   expect(versionsOf([1, 2, 3, 4].map((version) => problem(version, '')))).toBe('4 versions')
 })

@@ -40,7 +40,7 @@ export function verdictOf(evolution: Evolution): Verdict {
 }
 
 /** Returns the problems of the effective compatibility level, one for each position and reason. */
-export function problemsInForce({ check, level }: Evolution): readonly CompatibilityProblem[] {
+export function problemsAtEffectiveLevel({ check, level }: Evolution): readonly CompatibilityProblem[] {
   if (check?.result.type !== 'valid') return []
   const problems = check.result.levels.find((one) => one.level === level)?.problems ?? []
   const first = new Map<string, CompatibilityProblem>()
@@ -70,7 +70,7 @@ export function reasonOf({ problems, problemCount }: LevelCheck): string {
   return moreCount > 0 ? `${first} (+${moreCount})` : first
 }
 
-/** Returns the versions that a draft is incompatible with, for example `1, 2` or `1–12`. */
+/** Returns the versions that a draft is incompatible with, for example `1, 2` or `12 versions`. */
 export function versionsOf(problems: readonly CompatibilityProblem[]): string {
   const versions = [...new Set(problems.map(({ version }) => version))].sort((a, b) => a - b)
   return versions.length <= MAX_LISTED_VERSIONS ? versions.join(', ') : `${versions.length} versions`

@@ -5,7 +5,7 @@ import { KeyHint } from '../../../ui/key-hint.tsx'
 import { tokenAt } from '../text-range.ts'
 import { fixOf } from './draft-problems.ts'
 import type { Evolution } from './use-evolution.ts'
-import { problemsInForce, verdictOf } from './verdict-text.ts'
+import { problemsAtEffectiveLevel, verdictOf } from './verdict-text.ts'
 
 export interface VerdictProps {
   readonly evolution: Evolution
@@ -35,7 +35,7 @@ export function Verdict({ evolution, goTo }: VerdictProps) {
   }
   const { tone, title, text } = verdictOf(evolution)
   const invalidAt = check?.result.type === 'invalid' ? check.result.position : null
-  const fixes = problemsInForce(evolution).flatMap((problem) => {
+  const fixes = problemsAtEffectiveLevel(evolution).flatMap((problem) => {
     const apply = fixOf(evolution, problem)
     return problem.fix === null || apply === null ? [] : [{ label: problem.fix.label, apply }]
   })

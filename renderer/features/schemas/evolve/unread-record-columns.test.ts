@@ -1,7 +1,7 @@
 import { expect, it } from 'vitest'
 import type { LaggingGroup } from '#contract/schemas'
 import { GroupId } from '#contract/values'
-import { aheadColumns } from './ahead-columns.ts'
+import { unreadRecordColumns } from './unread-record-columns.ts'
 
 const group = (lagRecords: number, versions: LaggingGroup['versions']): LaggingGroup => ({
   groupId: GroupId.parse('billing'),
@@ -11,7 +11,7 @@ const group = (lagRecords: number, versions: LaggingGroup['versions']): LaggingG
 })
 
 const tableOf = (groups: readonly LaggingGroup[]) =>
-  aheadColumns(groups).map(({ label, countOf }) => [label, ...groups.map(countOf)])
+  unreadRecordColumns(groups).map(({ label, countOf }) => [label, ...groups.map(countOf)])
 
 it('has a column for each of the latest versions, and one for all older versions', () => {
   const first = group(

@@ -1,48 +1,48 @@
 import { describe, expect, it } from 'vitest'
 import { fakeLocalNode } from '../../testing/fake-local-node.ts'
-import { canBeStarted, clusterText, nodeMark, sidebarTone, startButton } from './node-mark.ts'
+import { canBeStarted, clusterText, nodeStatusBadge, sidebarTone, startButton } from './node-status.ts'
 
-describe('nodeMark', () => {
+describe('nodeStatusBadge', () => {
   it('returns different labels for a killed and a stopped node', () => {
-    expect(nodeMark({ state: 'stopped', isKilled: true, isFenced: false })).toEqual({
+    expect(nodeStatusBadge({ state: 'stopped', isKilled: true, isFenced: false })).toEqual({
       tone: 'bad',
       label: 'Killed',
     })
-    expect(nodeMark({ state: 'stopped', isKilled: false, isFenced: false })).toEqual({
+    expect(nodeStatusBadge({ state: 'stopped', isKilled: false, isFenced: false })).toEqual({
       tone: 'unknown',
       label: 'Stopped',
     })
   })
 
   it('returns Fenced for a running broker that is fenced', () => {
-    expect(nodeMark({ state: 'running', isKilled: false, isFenced: true })).toEqual({
+    expect(nodeStatusBadge({ state: 'running', isKilled: false, isFenced: true })).toEqual({
       tone: 'notice',
       label: 'Fenced',
     })
-    expect(nodeMark({ state: 'frozen', isKilled: false, isFenced: true }).label).toBe('Frozen')
+    expect(nodeStatusBadge({ state: 'frozen', isKilled: false, isFenced: true }).label).toBe('Frozen')
     expect(sidebarTone({ state: 'running', isKilled: false, isFenced: true }, false)).toBe('notice')
   })
 
   it('returns Starting for a killed node that starts again', () => {
-    expect(nodeMark({ state: 'starting', isKilled: true, isFenced: false }).label).toBe('Starting')
+    expect(nodeStatusBadge({ state: 'starting', isKilled: true, isFenced: false }).label).toBe('Starting')
   })
 })
 
 describe('sidebarTone', () => {
-  it('returns bad for a stopped node while other nodes run', () => {
+  it('returns the tone "bad" for a stopped node while other nodes run', () => {
     expect(sidebarTone({ state: 'stopped', isKilled: false, isFenced: false }, false)).toBe('bad')
     expect(sidebarTone({ state: 'stopped', isKilled: true, isFenced: false }, false)).toBe('bad')
     expect(sidebarTone({ state: 'failed', isKilled: false, isFenced: false }, false)).toBe('bad')
   })
 
-  it('returns unknown for a stopped node if the whole cluster is stopped, and good for a running node', () => {
+  it('returns "unknown" if the whole cluster is stopped, and "good" for a running node', () => {
     expect(sidebarTone({ state: 'stopped', isKilled: false, isFenced: false }, true)).toBe('unknown')
     expect(sidebarTone({ state: 'running', isKilled: false, isFenced: false }, false)).toBe('good')
   })
 })
 
 describe('a degraded cluster', () => {
-  it('has a text with the number of brokers that work', () => {
+  it('states how many brokers are serving', () => {
     const controller = fakeLocalNode(101, { role: 'controller' })
     const killed = fakeLocalNode(1, { state: 'stopped', isKilled: true })
     const fenced = fakeLocalNode(2, { isFenced: true })

@@ -7,7 +7,7 @@ import { Skeleton } from '../../ui/skeleton.tsx'
 import { trendText, unknownLagCount } from './lag-trend.ts'
 import { WhatIfButton } from './what-if-button.tsx'
 
-export interface AnswerRowProps {
+export interface LagSummaryProps {
   readonly detail: GroupDetail | undefined
   /** The statistics of the last sample; null until there is one. */
   readonly figures: GroupFigures | null
@@ -16,8 +16,8 @@ export interface AnswerRowProps {
   readonly points: readonly GroupPoint[]
 }
 
-/** Shows how far the group is behind, and whether it catches up. */
-export function AnswerRow({ detail, figures, age, points }: AnswerRowProps) {
+/** Shows how far the group is behind, and whether it is catching up. */
+export function LagSummary({ detail, figures, age, points }: LagSummaryProps) {
   if (detail === undefined) {
     return (
       <section className="answer" aria-label="Lag">

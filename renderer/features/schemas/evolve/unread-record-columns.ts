@@ -1,7 +1,7 @@
 /** The columns for unread records by schema version. */
 import type { LaggingGroup } from '#contract/schemas'
 
-export interface AheadColumn {
+export interface UnreadRecordColumn {
   readonly label: string
   readonly countOf: (group: LaggingGroup) => number
 }
@@ -9,8 +9,8 @@ export interface AheadColumn {
 /** Number of recent versions that get their own column. Older versions share one column. */
 const OWN_COLUMNS = 2
 
-/** Returns one column for the lag if no version is known. */
-export function aheadColumns(groups: readonly LaggingGroup[]): readonly AheadColumn[] {
+/** Returns one column per schema version, or a single lag column if no version is known. */
+export function unreadRecordColumns(groups: readonly LaggingGroup[]): readonly UnreadRecordColumn[] {
   const versions = [...new Set(groups.flatMap((group) => group.versions.map(({ version }) => version)))].sort(
     (a, b) => a - b,
   )
@@ -23,7 +23,7 @@ export function aheadColumns(groups: readonly LaggingGroup[]): readonly AheadCol
   return others.length === 0 ? columns : [{ label: 'Older', countOf: countsOf(others) }, ...columns]
 }
 
-function countsOf(chosen: readonly number[]): AheadColumn['countOf'] {
+function countsOf(chosen: readonly number[]): UnreadRecordColumn['countOf'] {
   return ({ versions }) =>
     versions.reduce((sum, { version, records }) => (chosen.includes(version) ? sum + records : sum), 0)
 }

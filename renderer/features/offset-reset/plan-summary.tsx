@@ -4,7 +4,7 @@ import { formatDuration } from '../../lib/format-duration.ts'
 import { formatInteger } from '../../lib/format-number.ts'
 import type { Totals } from './plan-rows.ts'
 
-export interface AnswerRowProps {
+export interface PlanSummaryProps {
   readonly totals: Totals
   readonly scope: string
   /** Estimated time until the group has no lag; null if it is unknown. */
@@ -15,15 +15,15 @@ export interface AnswerRowProps {
 }
 
 /** The effect of the plan: records that are read again, and records that are skipped. */
-export function AnswerRow({ totals, scope, catchUpMs, notices, isOutdated }: AnswerRowProps) {
+export function PlanSummary({ totals, scope, catchUpMs, notices, isOutdated }: PlanSummaryProps) {
   return (
     <section
       className={cx('reset-answer', isOutdated && 'reset-answer--outdated')}
       aria-label="Effect"
       aria-busy={isOutdated}
     >
-      <Answer count={totals.readAgainCount} label="read again" />
-      <Answer count={totals.skippedCount} label="skipped" isNotice />
+      <SummaryValue count={totals.readAgainCount} label="read again" />
+      <SummaryValue count={totals.skippedCount} label="skipped" isNotice />
       <div className="reset-facts">
         <p title={scope}>{scope}</p>
         {catchUpMs !== null && <p>Caught up after about {formatDuration(Math.max(1_000, catchUpMs))}</p>}
@@ -38,7 +38,11 @@ export function AnswerRow({ totals, scope, catchUpMs, notices, isOutdated }: Ans
   )
 }
 
-function Answer(props: { readonly count: number; readonly label: string; readonly isNotice?: boolean }) {
+function SummaryValue(props: {
+  readonly count: number
+  readonly label: string
+  readonly isNotice?: boolean
+}) {
   const { count, label, isNotice = false } = props
   return (
     <p className={cx('reset-figure', isNotice && count > 0 && 'reset-figure--notice')}>

@@ -2,7 +2,7 @@ import { useMutation, useQueryClient } from '@tanstack/react-query'
 import { sqlQueries } from './queries.ts'
 
 /** Runs a mutation, then reloads the history, the files and the saved queries. */
-export function useSqlChange<Result, Input = void>(change: (input: Input) => Promise<Result>) {
+export function useSqlMutation<Result, Input = void>(change: (input: Input) => Promise<Result>) {
   const cache = useQueryClient()
   return useMutation({
     mutationFn: change,

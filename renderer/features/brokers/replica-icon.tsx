@@ -14,7 +14,7 @@ const ROLE_LABELS: Readonly<Record<ReplicaRole, string>> = {
  * The role of a broker for a partition, shown as a shape: a square for the leader, a disc for in sync, a ring for out
  * of sync, a cross for offline.
  */
-export function ReplicaMark({ brokerId, cell }: { readonly brokerId: number; readonly cell: ReplicaCell }) {
+export function ReplicaIcon({ brokerId, cell }: { readonly brokerId: number; readonly cell: ReplicaCell }) {
   const { role, isPreferred, isDownLeader } = cell
   const description = [
     isDownLeader ? 'leader, offline' : ROLE_LABELS[role],
@@ -62,7 +62,7 @@ export function ReplicaLegend() {
     <span className="replica-legend">
       {LEGEND.map(([label, cell]) => (
         <span key={label} className="row" aria-hidden="true">
-          <ReplicaMark brokerId={1} cell={cell} />
+          <ReplicaIcon brokerId={1} cell={cell} />
           {label}
         </span>
       ))}

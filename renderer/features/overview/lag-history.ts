@@ -5,13 +5,13 @@ import type { TimeRange } from '../../ui/charts/time-series.ts'
 /** Lag below this fraction of the highest lag counts as no lag. */
 const NO_LAG_FRACTION = 0.05
 
-/** Shorter absences are ignored: the members rebalance, or a sample is late. */
+/** Shorter absences are ignored, because a rebalance or a late sample can cause them. */
 const MIN_AWAY_MS = 30_000
 
 /** When a state began. */
 export interface Since {
   readonly timeMs: number
-  /** True if the state is older than `timeMs`, because the history starts there. */
+  /** True if the state began before the history starts. `timeMs` is then the start of the history. */
   readonly isOlder: boolean
 }
 

@@ -3,12 +3,12 @@ import { isServing, lostControllers, nodeName, nodesByRole } from '../../domain/
 import { plural } from '../../lib/format-number.ts'
 import type { StateTone } from '../../ui/badge.tsx'
 
-interface Mark {
+interface StatusBadge {
   readonly tone: StateTone
   readonly label: string
 }
 
-const NODE_MARKS: Readonly<Record<NodeState, Mark>> = {
+const NODE_MARKS: Readonly<Record<NodeState, StatusBadge>> = {
   running: { tone: 'good', label: 'Running' },
   frozen: { tone: 'notice', label: 'Frozen' },
   starting: { tone: 'busy', label: 'Starting' },
@@ -17,28 +17,28 @@ const NODE_MARKS: Readonly<Record<NodeState, Mark>> = {
   failed: { tone: 'bad', label: 'Failed' },
 }
 
-const CLUSTER_MARKS: Readonly<Record<LocalClusterStatus['state'], Mark>> = {
+const CLUSTER_MARKS: Readonly<Record<LocalClusterStatus['state'], StatusBadge>> = {
   ...NODE_MARKS,
   degraded: { tone: 'notice', label: 'Degraded' },
 }
 
-const KILLED: Mark = { tone: 'bad', label: 'Killed' }
-const FENCED: Mark = { tone: 'notice', label: 'Fenced' }
+const KILLED: StatusBadge = { tone: 'bad', label: 'Killed' }
+const FENCED: StatusBadge = { tone: 'notice', label: 'Fenced' }
 
-type MarkedNode = Pick<LocalNode, 'state' | 'isKilled' | 'isFenced'>
+type NodeStatusFields = Pick<LocalNode, 'state' | 'isKilled' | 'isFenced'>
 
-export function nodeMark({ state, isKilled, isFenced }: MarkedNode): Mark {
+export function nodeStatusBadge({ state, isKilled, isFenced }: NodeStatusFields): StatusBadge {
   if (state === 'running' && isFenced) return FENCED
   return state === 'stopped' && isKilled ? KILLED : NODE_MARKS[state]
 }
 
 /** Returns the colour of a node in the side bar. A stopped node is a problem only if other nodes are running. */
-export function sidebarTone(node: MarkedNode, isClusterStopped: boolean): StateTone {
-  if (node.state !== 'stopped') return nodeMark(node).tone
+export function sidebarTone(node: NodeStatusFields, isClusterStopped: boolean): StateTone {
+  if (node.state !== 'stopped') return nodeStatusBadge(node).tone
   return isClusterStopped ? 'unknown' : 'bad'
 }
 
-export function clusterMark(state: LocalClusterStatus['state']): Mark {
+export function clusterStatusBadge(state: LocalClusterStatus['state']): StatusBadge {
   return CLUSTER_MARKS[state]
 }
 
@@ -56,7 +56,7 @@ export function clusterText({ state, nodes }: ShownCluster): string {
     : `Working with ${controllers.filter(isServing).length} of ${plural(controllers.length, 'controller')}`
 }
 
-/** The button that repairs the cluster. */
+/** The button that starts or unfreezes the nodes that are down. */
 export interface StartButton {
   readonly label: string
   /** The node to start or unfreeze. Null for all stopped nodes. */

@@ -1,5 +1,5 @@
 import { describe, expect, it } from 'vitest'
-import { absenceText, findAbsence, lagSince } from './lag-story.ts'
+import { absenceText, findAbsence, lagSince } from './lag-history.ts'
 import { lagTrendText } from './lag-trend.ts'
 
 const MINUTE = 60_000
