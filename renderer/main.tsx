@@ -1,7 +1,7 @@
 import './styles/all.ts'
 import { createRoot } from 'react-dom/client'
 import { App } from './app/app.tsx'
-import { createHostLink, type HostLink } from './bridge/host-link.ts'
+import { type BackendConnection, createBackendConnection } from './bridge/backend-connection.ts'
 import { createMessagePortTransport, readPreload, receivePort } from './bridge/message-port-transport.ts'
 import { openWebSocketTransport, socketUrl, takeToken } from './bridge/websocket-transport.ts'
 
@@ -9,11 +9,11 @@ const root = document.getElementById('root')
 if (root !== null) createRoot(root).render(<App link={chooseLink()} />)
 
 /** In Electron, the UI receives a message port. In a browser, it connects to the host that served the UI. */
-function chooseLink(): HostLink {
+function chooseLink(): BackendConnection {
   if (readPreload(window) !== null) {
     document.documentElement.dataset['host'] = 'electron'
-    return createHostLink(async () => createMessagePortTransport(await receivePort(window)))
+    return createBackendConnection(async () => createMessagePortTransport(await receivePort(window)))
   }
   const token = takeToken(window)
-  return createHostLink(() => openWebSocketTransport(socketUrl(window.location), token))
+  return createBackendConnection(() => openWebSocketTransport(socketUrl(window.location), token))
 }

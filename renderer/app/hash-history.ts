@@ -2,7 +2,7 @@ import { createBrowserHistory, type RouterHistory } from '@tanstack/react-router
 
 /**
  * Stores the URL of the page after `#`. TanStack's own hash history adds the query string of the document, such as
- * `?scenario=…`, to the search parameters of the route. This history does not.
+ * `?scenario=…`, to the search parameters of the route. This implementation keeps them separate.
  */
 export function createPageHistory(): RouterHistory {
   return createBrowserHistory({

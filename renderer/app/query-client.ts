@@ -4,9 +4,8 @@ import { AppError } from '#contract/errors'
 const MAX_RETRIES = 2
 
 /**
- * Caches all data from the back end. Retries a failed query if its error is retriable. Never retries a mutation. A call
- * that reached its time limit is not retried, because it has already retried its requests, and the user waits for the
- * result.
+ * Caches all data from the back end. Retries a failed query if its error is retriable. Never retries a mutation.
+ * Timeouts are not retried either: the back end has already retried, and the user is waiting.
  */
 export function createQueryClient(): QueryClient {
   return new QueryClient({

@@ -1,9 +1,9 @@
 import { describe, expect, it, vi } from 'vitest'
 import type { Transport } from '#contract/envelope'
 import { AppError } from '#contract/errors'
-import { createHostLink } from './host-link.ts'
+import { createBackendConnection } from './backend-connection.ts'
 import { createMessagePortTransport, readPreload } from './message-port-transport.ts'
-import { openWebSocketTransport, refusalOf, socketUrl, takeToken } from './websocket-transport.ts'
+import { authErrorOf, openWebSocketTransport, socketUrl, takeToken } from './websocket-transport.ts'
 
 /** Returns a transport that the test can close with `end`. */
 function createTestTransport(): Transport & { readonly end: () => void } {
@@ -20,12 +20,12 @@ function createTestTransport(): Transport & { readonly end: () => void } {
   }
 }
 
-describe('createHostLink', () => {
+describe('createBackendConnection', () => {
   it('keeps the old client while disconnected and replaces the client after a reconnect', async () => {
     vi.useFakeTimers()
     const transports = [createTestTransport(), createTestTransport()]
     let opened = 0
-    const link = createHostLink(async () => transports[opened++] ?? createTestTransport())
+    const link = createBackendConnection(async () => transports[opened++] ?? createTestTransport())
     await vi.advanceTimersByTimeAsync(0)
     const first = link.store.get()
     transports[0]?.end()
@@ -38,18 +38,18 @@ describe('createHostLink', () => {
     expect(reconnected.client).not.toBe(first.client)
   })
 
-  it('retries with growing delays and counts the failed attempts', async () => {
+  it('retries with exponential backoff and counts the failed attempts', async () => {
     vi.useFakeTimers()
     let attempts = 0
-    const link = createHostLink(async () => {
+    const link = createBackendConnection(async () => {
       attempts += 1
       return Promise.reject(new TypeError('refused'))
     })
     await vi.advanceTimersByTimeAsync(2_000)
-    const { state, client, failedAttempts, refusal } = link.store.get()
+    const { state, client, failedAttempts, authError } = link.store.get()
     vi.useRealTimers()
-    expect({ state, client, failedAttempts, refusal, attempts }).toEqual({
-      refusal: null,
+    expect({ state, client, failedAttempts, authError, attempts }).toEqual({
+      authError: null,
       state: 'connecting',
       client: null,
       failedAttempts: 4,
@@ -67,34 +67,34 @@ describe('openWebSocketTransport', () => {
     }
     close(): void {}
   }
-  const refusalFor = async (token: string | null, isHostRunning: boolean) => {
+  const authErrorFor = async (token: string | null, isHostRunning: boolean) => {
     vi.stubGlobal('WebSocket', RefusedSocket)
     const error: unknown = await openWebSocketTransport('ws://h/rpc', token, async () => isHostRunning).catch(
       (reason: unknown) => reason,
     )
     vi.unstubAllGlobals()
     expect(error).toMatchObject({ code: 'disconnected' })
-    return refusalOf(error)
+    return authErrorOf(error)
   }
 
   it('reports whether the back end rejected the token or is unreachable', async () => {
-    await expect(refusalFor('old', true)).resolves.toBe('wrong-key')
-    await expect(refusalFor(null, true)).resolves.toBe('no-key')
-    await expect(refusalFor('old', false)).resolves.toBeNull()
+    await expect(authErrorFor('old', true)).resolves.toBe('wrong-key')
+    await expect(authErrorFor(null, true)).resolves.toBe('no-key')
+    await expect(authErrorFor('old', false)).resolves.toBeNull()
   })
 
-  it('sets the refusal in the state of the link until a connection succeeds', async () => {
+  it('reports the rejected token until a connection succeeds', async () => {
     vi.useFakeTimers()
-    const refused = new AppError('disconnected', 'No.', { detail: { refusal: 'wrong-key' } })
+    const refused = new AppError('disconnected', 'No.', { detail: { authError: 'wrong-key' } })
     const attempts = [Promise.reject(refused), Promise.resolve(createTestTransport())]
-    const link = createHostLink(() => attempts.shift() ?? Promise.resolve(createTestTransport()))
+    const link = createBackendConnection(() => attempts.shift() ?? Promise.resolve(createTestTransport()))
     await vi.advanceTimersByTimeAsync(0)
-    const before = link.store.get().refusal
+    const before = link.store.get().authError
     await vi.advanceTimersByTimeAsync(1_000)
     const after = link.store.get()
     vi.useRealTimers()
     expect(before).toBe('wrong-key')
-    expect(after).toMatchObject({ state: 'open', refusal: null })
+    expect(after).toMatchObject({ state: 'open', authError: null })
   })
 })
 

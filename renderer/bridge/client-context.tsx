@@ -2,30 +2,30 @@ import { createContext, type ReactNode, useContext } from 'react'
 import type { AppClient } from '#contract'
 import { AppError } from '#contract/errors'
 import { useStore } from '../lib/create-store.ts'
-import type { HostLink, LinkState } from './host-link.ts'
+import type { BackendConnection, BackendConnectionState } from './backend-connection.ts'
 
-const LinkContext = createContext<HostLink | null>(null)
+const BackendContext = createContext<BackendConnection | null>(null)
 
-export function HostLinkProvider({
+export function BackendConnectionProvider({
   link,
   children,
 }: {
-  readonly link: HostLink
+  readonly link: BackendConnection
   readonly children: ReactNode
 }) {
-  return <LinkContext value={link}>{children}</LinkContext>
+  return <BackendContext value={link}>{children}</BackendContext>
 }
 
-/** The state of the link to the back end, and a function to retry immediately. */
-export function useHostLink(): LinkState & { readonly retry: () => void } {
-  const link = useContext(LinkContext)
-  if (link === null) throw new AppError('internal', 'A component is outside the HostLinkProvider.')
+/** The state of the connection to the back end, and a function to retry immediately. */
+export function useBackendConnection(): BackendConnectionState & { readonly retry: () => void } {
+  const link = useContext(BackendContext)
+  if (link === null) throw new AppError('internal', 'A component is outside the BackendConnectionProvider.')
   return { ...useStore(link.store), retry: link.retry }
 }
 
-/** The client for all calls. Components that use it are mounted after the first connection. */
+/** Returns the back-end client. Use it only in components that mount after the first successful connection. */
 export function useClient(): AppClient {
-  const { client } = useHostLink()
+  const { client } = useBackendConnection()
   if (client === null) throw new AppError('internal', 'useClient() was called before the first connection.')
   return client
 }

@@ -30,7 +30,7 @@ it('reads the values that the back end has stored and sends changes to the back 
   await vi.waitFor(() => expect(write).toHaveBeenCalledWith({ values: { width: '420' } }))
 })
 
-it('sends a change again after a reconnect if the connection was lost before the back end received it', async () => {
+it('resends an unacknowledged change after a reconnect', async () => {
   const lost = vi.fn(async () => {
     throw new AppError('disconnected', 'The connection was lost.')
   })

@@ -20,8 +20,8 @@ export function useStoredState(client: AppClient | null): boolean {
 }
 
 /**
- * Receives values until `signal` aborts or the connection closes. Saves changes after it has received the first
- * values.
+ * Receives values until `signal` aborts or the connection closes. Local changes are saved only after the initial values
+ * have arrived.
  */
 export async function syncStoredState(
   client: AppClient,

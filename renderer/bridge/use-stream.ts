@@ -1,6 +1,6 @@
 /**
  * Hooks for streams of the contract. Items are kept in a bounded buffer and rendered at most once per frame. While the
- * document is hidden, the UI reads no items. The sender then runs out of credit and pauses.
+ * document is hidden, the UI reads no items. Flow control then pauses the sender.
  */
 import { useCallback, useEffect, useRef, useState } from 'react'
 import { AppError } from '#contract/errors'
@@ -25,7 +25,7 @@ export interface StreamOptions {
   /** False closes the stream and keeps the received items. */
   readonly isEnabled?: boolean
   /**
-   * Reopens the stream with growing delays after a retriable error or after its end. The buffer keeps the received
+   * Reopens the stream with exponential backoff when it fails or ends. The buffer keeps the received
    * items until the reopened stream sends its first item.
    */
   readonly reopens?: boolean
@@ -47,7 +47,7 @@ const IDLE: Snapshot<never> = { items: [], latest: undefined, state: 'idle', err
 export function useStream<T>(open: OpenStream<T>, options: StreamOptions): StreamView<T> {
   const { capacity, isEnabled = true, reopens = false } = options
   const [view, setView] = useState<Snapshot<T>>(IDLE)
-  const [run, setRun] = useState(0)
+  const [restartCount, setRun] = useState(0)
   const buffer = useRef<RingBuffer<T>>({ items: [], droppedCount: 0 })
   const previousOpen = useRef(open)
   const clear = useCallback(() => {
@@ -74,7 +74,7 @@ export function useStream<T>(open: OpenStream<T>, options: StreamOptions): Strea
     })
     void readStream(open, state, controller.signal)
     return () => controller.abort()
-  }, [open, capacity, isEnabled, reopens, run, clear])
+  }, [open, capacity, isEnabled, reopens, restartCount, clear])
 
   const restart = useCallback(() => {
     clear()

@@ -30,7 +30,7 @@ export function socketUrl(location: Location): string {
 
 /**
  * Opens the WebSocket. Rejects with `disconnected` if this fails. If the back end is reachable but rejects the token,
- * `detail.refusal` is `no-key` or `wrong-key`.
+ * `detail.authError` is `no-key` or `wrong-key`.
  */
 export async function openWebSocketTransport(
   url: string,
@@ -43,23 +43,26 @@ export async function openWebSocketTransport(
     // A browser does not report the HTTP status 401 of a WebSocket handshake. If the health check succeeds, the back
     // end has rejected the token.
     if (!(error instanceof AppError) || !(await isHostRunning())) throw error
-    const refusal: Refusal = token === null ? 'no-key' : 'wrong-key'
-    throw new AppError('disconnected', REFUSAL_LABELS[refusal], { detail: { refusal }, cause: error })
+    const authError: AuthError = token === null ? 'no-key' : 'wrong-key'
+    throw new AppError('disconnected', AUTH_ERROR_MESSAGES[authError], {
+      detail: { authError },
+      cause: error,
+    })
   }
 }
 
 /** The reason why the back end rejects the connection. */
-export type Refusal = 'no-key' | 'wrong-key'
+export type AuthError = 'no-key' | 'wrong-key'
 
-const REFUSAL_LABELS: Readonly<Record<Refusal, string>> = {
+const AUTH_ERROR_MESSAGES: Readonly<Record<AuthError, string>> = {
   'no-key': 'The address of this page has no key. Loupe prints the address with its key when it starts.',
   'wrong-key': 'The key of this page is not valid. Loupe creates a new key at every start.',
 }
 
-/** Returns the refusal from an error of `openWebSocketTransport`, or null. */
-export function refusalOf(error: unknown): Refusal | null {
-  const refusal = error instanceof AppError ? error.detail['refusal'] : undefined
-  return refusal === 'no-key' || refusal === 'wrong-key' ? refusal : null
+/** Returns why the token was rejected, or null if `openWebSocketTransport` failed for another reason. */
+export function authErrorOf(error: unknown): AuthError | null {
+  const authError = error instanceof AppError ? error.detail['authError'] : undefined
+  return authError === 'no-key' || authError === 'wrong-key' ? authError : null
 }
 
 /** Returns whether the Loupe host is running. Checks the response text, because another server may use the port. */

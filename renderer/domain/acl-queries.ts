@@ -35,7 +35,7 @@ export const aclQueries = {
       }),
       refetchInterval: ACLS_INTERVAL_MS,
     }),
-  /** A null question disables the query. */
+  /** Checks one permission. The query is disabled while `question` is null. */
   ask: (client: AppClient, id: ConnectionId, question: AccessQuestion | null) =>
     queryOptions({
       queryKey: [...aclQueries.all(id), 'ask', question],

@@ -10,9 +10,9 @@ import { useApplyChanges } from './use-apply-changes.ts'
 export interface ChangeDialogProps {
   readonly title: string
   readonly confirmLabel: string
-  /** Empty if the dialog does not describe a change yet. */
+  /** The changes to apply. Empty while the user has not changed anything. */
   readonly changes: readonly ClusterChange[]
-  /** The reason why the changes are incomplete. The dialog shows it when the user confirms. */
+  /** A validation error. It blocks submitting, and is shown after the first attempt. */
   readonly problem?: string | null
   readonly children: ReactNode
   readonly onClose: () => void
@@ -20,7 +20,9 @@ export interface ChangeDialogProps {
   readonly onDone?: (result: 'applied' | 'staged') => void
 }
 
-/** Confirms changes, and applies or stages them. The user types a name to delete permanently. */
+/**
+ * Asks for confirmation, then applies or stages the changes. For a deletion, the user must type the resource's name.
+ */
 export function ChangeDialog(props: ChangeDialogProps) {
   const { title, confirmLabel, changes, problem = null, children, onClose, onDone } = props
   const { name, guard } = useConnection()

@@ -12,7 +12,7 @@ import { RollingRestartLine } from './rolling-restart.tsx'
 import './cluster-events.css'
 
 /** Time for which the result of an operation stays visible. */
-const SHOWN_AFTER_END_MS = 60_000
+const RESULT_VISIBLE_MS = 60_000
 
 const END_LABELS = {
   done: 'Broker removed',
@@ -32,8 +32,7 @@ export function ClusterStrips({ status }: { readonly status: LocalClusterStatus 
 }
 
 /**
- * The progress of the removal of a broker, with a button to cancel it. After the removal, shows the result for a short
- * time.
+ * Shows the progress of a broker removal with a cancel button, and afterwards briefly shows the result.
  */
 function RemovalLine({ removal }: { readonly removal: BrokerRemoval | null }) {
   const client = useClient()
@@ -42,7 +41,7 @@ function RemovalLine({ removal }: { readonly removal: BrokerRemoval | null }) {
   const { state, nodeId, movedCount, replicaCount, startedAtMs, endedAtMs } = removal
   const count = `${movedCount} of ${plural(replicaCount, 'replica')}`
   if (state === 'done' || state === 'cancelled' || state === 'failed') {
-    if (endedAtMs !== null && nowMs() - endedAtMs > SHOWN_AFTER_END_MS) return null
+    if (endedAtMs !== null && nowMs() - endedAtMs > RESULT_VISIBLE_MS) return null
     const tookMs = (endedAtMs ?? startedAtMs) - startedAtMs
     return (
       <div className="event-strip" role="status">

@@ -85,7 +85,7 @@ export function useConnection(): CurrentConnection {
   return {
     id: currentId,
     name: current?.name ?? currentId,
-    // `readOnly` until the connection is loaded.
+    // Treat the connection as read-only until its profile has loaded.
     guard: current?.guard ?? 'readOnly',
     profile: current,
     isUnknown: isLoaded && current === undefined,

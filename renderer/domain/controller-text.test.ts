@@ -6,7 +6,7 @@ describe('controllerText', () => {
     expect(controllerText({ controllerId: 101, brokers: [{ isController: false }] })).toBe('controller 101')
   })
 
-  it('returns that a broker is the controller if the node has both roles', () => {
+  it('names the broker if the controller is a combined node', () => {
     const brokers = [{ isController: false }, { isController: true }]
     expect(controllerText({ controllerId: 2, brokers })).toBe('broker 2 is the controller')
   })

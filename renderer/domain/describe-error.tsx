@@ -13,7 +13,7 @@ export function errorMessage(error: unknown): string {
 /** While the cluster does not respond, requests fail with these errors. */
 const OUTAGE_CODES: ReadonlySet<string> = new Set(['not-connected', 'timeout', 'disconnected'])
 
-/** Returns true if the error is a result of the outage that a banner already explains. */
+/** Returns true if the outage banner is visible and the error is a symptom of that outage. */
 export function useIsOutageError(error: unknown): boolean {
   return useContext(OutageContext) && error instanceof AppError && OUTAGE_CODES.has(error.code)
 }

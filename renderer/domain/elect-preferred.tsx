@@ -1,6 +1,9 @@
 import type { ChangeRequest } from './guarded-action.tsx'
 
-/** The service compares the confirmation with `objectName`, so both must use the same text. */
+/**
+ * The confirmation dialog for a preferred leader election. `objectName` must equal the text that the service expects as
+ * confirmation.
+ */
 export const PREFERRED_LEADERS_REQUEST: ChangeRequest = {
   title: 'Elect preferred leaders',
   description: (

@@ -27,7 +27,7 @@ export const GUARD_EXPLANATIONS: Readonly<Record<GuardMode, string>> = {
 }
 
 /** Returns the colour and the text for the state of a connection. */
-export function connectionMark(state: ConnectionState | undefined): {
+export function connectionIndicator(state: ConnectionState | undefined): {
   readonly tone: StateTone
   readonly label: string
 } {

@@ -18,7 +18,7 @@ import './cluster-events.css'
 
 const ROW_HEIGHT = 22
 
-const GROUPS: readonly { readonly value: EventGroup | 'all'; readonly label: string }[] = [
+const EVENT_CATEGORIES: readonly { readonly value: EventGroup | 'all'; readonly label: string }[] = [
   { value: 'all', label: 'All' },
   { value: 'leaders', label: 'Leaders' },
   { value: 'replicas', label: 'Replicas' },
@@ -42,7 +42,7 @@ export function EventFeed({ connectionId }: { readonly connectionId: ConnectionI
   return (
     <section className="events" aria-label="Events">
       <div className="page-toolbar">
-        <Segmented label="Kind" value={group} onChange={setGroup} options={GROUPS} />
+        <Segmented label="Kind" value={group} onChange={setGroup} options={EVENT_CATEGORIES} />
         <FilterBox label="Filter events" placeholder="Filter" width={200} value={text} onChange={setText} />
         <span className="fill" />
         <span className="muted truncate">

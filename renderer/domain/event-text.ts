@@ -23,32 +23,32 @@ const NODE_LABELS = {
   unfrozen: ['good', 'Unfrozen', 'is running again'],
 } as const
 
-export function eventText(what: ClusterChange): EventText {
-  switch (what.kind) {
+export function eventText(event: ClusterChange): EventText {
+  switch (event.kind) {
     case 'leader':
       return {
         group: 'leaders',
-        tone: what.to < 0 ? 'bad' : 'good',
-        label: what.to < 0 ? 'No leader' : 'Elected',
-        object: `${what.topic}-${what.partition}`,
-        text: `${leaderLabel(what.from)} → ${leaderLabel(what.to)}, epoch ${what.leaderEpoch}${what.afterMs === null ? '' : `, after ${formatDuration(what.afterMs)} without a leader`}`,
+        tone: event.to < 0 ? 'bad' : 'good',
+        label: event.to < 0 ? 'No leader' : 'Elected',
+        object: `${event.topic}-${event.partition}`,
+        text: `${leaderLabel(event.from)} → ${leaderLabel(event.to)}, epoch ${event.leaderEpoch}${event.afterMs === null ? '' : `, after ${formatDuration(event.afterMs)} without a leader`}`,
       }
     case 'available':
       return {
         group: 'leaders',
         tone: 'good',
         label: 'Available',
-        object: `${what.topic}-${what.partition}`,
-        text: `has a leader again after ${formatDuration(what.afterMs)}`,
+        object: `${event.topic}-${event.partition}`,
+        text: `has a leader again after ${formatDuration(event.afterMs)}`,
       }
     case 'inSync': {
-      const isShrunk = what.to.length < what.from.length
+      const isShrunk = event.to.length < event.from.length
       return {
         group: 'replicas',
         tone: isShrunk ? 'notice' : 'good',
-        label: isShrunk ? 'ISR shrunk' : what.to.length > what.from.length ? 'ISR expanded' : 'ISR changed',
-        object: `${what.topic}-${what.partition}`,
-        text: `in sync ${list(what.from)} → ${list(what.to)}`,
+        label: isShrunk ? 'ISR shrunk' : event.to.length > event.from.length ? 'ISR expanded' : 'ISR changed',
+        object: `${event.topic}-${event.partition}`,
+        text: `in sync ${formatIds(event.from)} → ${formatIds(event.to)}`,
       }
     }
     case 'replicas':
@@ -56,28 +56,28 @@ export function eventText(what: ClusterChange): EventText {
         group: 'replicas',
         tone: 'unknown',
         label: 'Reassigned',
-        object: `${what.topic}-${what.partition}`,
-        text: `replicas ${list(what.from)} → ${list(what.to)}`,
+        object: `${event.topic}-${event.partition}`,
+        text: `replicas ${formatIds(event.from)} → ${formatIds(event.to)}`,
       }
     case 'coordinator':
       return {
         group: 'leaders',
         tone: 'good',
         label: 'Coordinator',
-        object: what.groupId,
-        text: `${leaderLabel(what.from)} → ${what.to}, its members can commit offsets again`,
+        object: event.groupId,
+        text: `${leaderLabel(event.from)} → ${event.to}, its members can commit offsets again`,
       }
     case 'broker':
       return {
         group: 'brokers',
-        tone: what.change === 'fenced' ? 'bad' : 'good',
-        label: what.change === 'fenced' ? 'Fenced' : 'Unfenced',
-        object: `Broker ${what.brokerId}`,
-        text: what.change === 'fenced' ? 'was fenced by the controller' : 'joined the cluster',
+        tone: event.change === 'fenced' ? 'bad' : 'good',
+        label: event.change === 'fenced' ? 'Fenced' : 'Unfenced',
+        object: `Broker ${event.brokerId}`,
+        text: event.change === 'fenced' ? 'was fenced by the controller' : 'joined the cluster',
       }
     case 'node': {
-      const [tone, label, text] = NODE_LABELS[what.change]
-      return { group: 'brokers', tone, label, object: `Node ${what.nodeId}`, text }
+      const [tone, label, text] = NODE_LABELS[event.change]
+      return { group: 'brokers', tone, label, object: `Node ${event.nodeId}`, text }
     }
     case 'gap':
       return {
@@ -94,6 +94,6 @@ function leaderLabel(id: number): string {
   return id < 0 ? 'none' : String(id)
 }
 
-function list(ids: readonly number[]): string {
+function formatIds(ids: readonly number[]): string {
   return ids.length === 0 ? 'none' : ids.join(', ')
 }

@@ -1,15 +1,14 @@
 /**
- * Parses the text of list filters. A row must contain each `word` and must not contain a `-word`. Quotes search for
- * `"two words"`. Each list also defines keywords and operators such as `size:>10MB`.
+ * Parses the text of list filters. A row must contain each `word` and must not contain a `-word`. Quotes group a
+ * phrase: `"two words"`. Each list also defines keywords and operators such as `size:>10MB`.
  */
 import { parseBytes } from '../lib/format-bytes.ts'
 
-/** The condition of a word, keyword or operator, or the problem with it. */
+/** One parsed token of a filter (a word, keyword or operator): its test, or an error message. */
 export interface FilterPart<Row> {
   readonly test?: (row: Row) => boolean
   /**
-   * True if the condition uses numbers that are loaded separately, such as the lag. They must then be loaded for all
-   * rows.
+   * True if the test needs lazily loaded statistics, such as the lag. The list must then load them for all rows.
    */
   readonly needsFigures?: boolean
   readonly problem?: string
@@ -17,9 +16,9 @@ export interface FilterPart<Row> {
 
 export interface FilterLanguage<Row, Part extends FilterPart<Row>> {
   readonly keywords: Readonly<Record<string, Part>>
-  /** Operators by name. For incomplete values such as `>`, they return no condition. */
+  /** Operator parsers by name. For incomplete input such as `size:>`, a parser returns no test, so all rows match. */
   readonly operators: Readonly<Record<string, (value: string) => Part | FilterPart<Row>>>
-  /** Returns the text of a row in which words are searched. */
+  /** Returns the searchable text of a row. */
   readonly textOf: (row: Row) => string
 }
 
@@ -82,7 +81,7 @@ function ownValue<T>(record: Readonly<Record<string, T>>, key: string): T | unde
 }
 
 /**
- * Creates an operator that compares a number, such as `rf:<3` or `size:>10MB`. A row with an unknown number does not
+ * Creates an operator that compares a number, such as `rf:<3` or `size:>10MB`. Rows whose value is unknown do not
  * match.
  */
 export function numberOperator<Row>(
@@ -104,8 +103,8 @@ export function numberOperator<Row>(
 }
 
 /**
- * Creates an operator that searches texts, such as `state:empty` or `topic:orders`. One of the texts must contain the
- * value.
+ * Creates a substring operator, such as `state:empty` or `topic:orders`. A row matches if any string from `valueOf`
+ * contains the operand.
  */
 export function textOperator<Row>(options: {
   readonly valueOf: (row: Row) => readonly string[]

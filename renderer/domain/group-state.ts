@@ -1,7 +1,7 @@
 import type { StateTone } from '../ui/badge.tsx'
 
 /** Returns the colour and the text for a group state. */
-export function groupMark(state: string): { readonly tone: StateTone; readonly label: string } {
+export function groupStateIndicator(state: string): { readonly tone: StateTone; readonly label: string } {
   switch (state) {
     case 'Stable':
       return { tone: 'good', label: 'Stable' }

@@ -28,8 +28,8 @@ export interface GuardedAction {
   /** The reason why changes are not possible, or null. Pass it to buttons and menus as `disabledReason`. */
   readonly readOnlyReason: string | null
   /**
-   * Asks for a confirmation if one is required. Resolves to null if the user cancels. Otherwise resolves to an object
-   * to include in the request: with the confirmation, or empty if no confirmation is required.
+   * Asks for a confirmation if one is required. Resolves to null if the user cancels. Otherwise resolves to fields to
+   * spread into the request: `{ confirmation }`, or `{}` if none was needed.
    */
   readonly confirm: (request: ChangeRequest) => Promise<{ readonly confirmation?: string } | null>
 }

@@ -9,7 +9,7 @@ const point = (lagRecords: number | null, readPerSecond: number | null) => ({
 })
 
 describe('highestReadRate', () => {
-  it('ignores the rates of times without a backlog', () => {
+  it('ignores intervals without a backlog', () => {
     expect(highestReadRate([point(5, 900), point(1_000, 40), point(2_000, 25), point(null, null)])).toBe(40)
   })
 

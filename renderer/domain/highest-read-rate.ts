@@ -4,11 +4,12 @@ import type { GroupPoint } from '#contract/history'
 const BACKLOG_SECONDS = 30
 
 /**
- * Returns the highest rate at which a group has read while it had a backlog. Returns null if it never had one: its
- * highest rate is then unknown.
+ * Returns the highest rate at which a group has read while it had a backlog. Returns null if it never had a backlog,
+ * because its maximum throughput is then unknown.
  */
 export function highestReadRate(points: readonly GroupPoint[]): number | null {
-  // A point has the lag at the end of its interval. The interval that clears a backlog often has the highest rate.
+  // A point records the lag at the end of its interval. Check the previous point too, to include the interval that
+  // cleared the backlog, which often has the highest rate.
   const rates = points
     .filter((point, index) => hasBacklog(point) || hasBacklog(points[index - 1]))
     .flatMap(({ readPerSecond }) => readPerSecond || [])

@@ -5,7 +5,7 @@ import { type JsonChildren, type JsonSpan, jsonChildren, jsonRoot, jsonText } fr
 import { CopyButton } from '../ui/copy-button.tsx'
 import './json-tree.css'
 
-/** Number of children that are shown first. Each click on "more" shows this number of additional children. */
+/** Number of children shown initially, and added by each click on "more". */
 const CHILDREN_PER_STEP = 200
 
 /** Levels that are expanded initially. */
@@ -32,7 +32,7 @@ export function JsonTree({ text, actions, renderScalar }: JsonTreeProps) {
 }
 
 interface TreeNodeProps {
-  /** The keys and indexes from the document to this node. */
+  /** The keys and array indexes that lead from the root to this node. */
   readonly path: readonly string[]
   readonly node: JsonSpan
   readonly text: string
@@ -68,8 +68,11 @@ function Scalar({ path, node, text, actions, renderScalar }: TreeNodeProps) {
 function Container({ path, node, text, actions, renderScalar }: TreeNodeProps) {
   const level = path.length
   const [isOpen, setOpen] = useState(level < OPEN_LEVELS)
-  const [shown, setShown] = useState(CHILDREN_PER_STEP)
-  const { children, count } = useMemo(() => jsonChildren(text, node, shown), [text, node, shown])
+  const [visibleCount, setShown] = useState(CHILDREN_PER_STEP)
+  const { children, count } = useMemo(
+    () => jsonChildren(text, node, visibleCount),
+    [text, node, visibleCount],
+  )
   return (
     <li role="treeitem" aria-level={level + 1} aria-expanded={isOpen}>
       <div className="json-tree-row">
@@ -106,7 +109,7 @@ function Container({ path, node, text, actions, renderScalar }: TreeNodeProps) {
               <button
                 type="button"
                 className="json-tree-more"
-                onClick={() => setShown(shown + CHILDREN_PER_STEP)}
+                onClick={() => setShown(visibleCount + CHILDREN_PER_STEP)}
               >
                 {count - children.length} more
               </button>

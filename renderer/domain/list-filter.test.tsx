@@ -34,7 +34,7 @@ beforeEach(() => {
 })
 
 describe('ListFilter', () => {
-  it('applies the text while the user types, and makes a chip of each word', async () => {
+  it('applies the text while the user types, and turns each word into a chip', async () => {
     const screen = await renderWidget(<TopicFilter />)
     const input = screen.getByRole('textbox', { name: 'Filter topics' })
     await userEvent.type(input, 'rf:3 "a b" or')
@@ -70,7 +70,7 @@ describe('ListFilter', () => {
     expect(onChange.mock.lastCall).toEqual(['orders'])
   })
 
-  it('shows the matches of each condition, and removes a condition', async () => {
+  it('shows the match count of each condition, and removes a condition', async () => {
     const screen = await renderWidget(
       <ConditionCounts value="rf:3 orders" onChange={onChange} countOf={({ length }) => length} />,
     )

@@ -24,15 +24,14 @@ export function ListFilter(props: ListFilterProps) {
   const { label, placeholder, value, onChange, onFocusRows, problem } = props
   const input = useRef<HTMLInputElement>(null)
   const [typed, setTyped] = useState('')
-  // The filter consists of the chips, followed by the text in the input. After a change from outside, it consists only
-  // of chips.
+  // `value` is the chips followed by the draft in the input. If the parent replaces `value`, all of it becomes chips.
   const draft = value.endsWith(typed) ? typed : ''
   const chips = filterWords(value.slice(0, value.length - draft.length))
   const change = (words: readonly string[], text: string) => {
     setTyped(text)
     onChange([...words, text].filter((word) => word !== '').join(' '))
   }
-  const finish = () => {
+  const commitDraft = () => {
     if (draft !== '') change([...chips, ...filterWords(draft)], '')
   }
   const removeAt = (index: number, text: string) => {
@@ -48,7 +47,7 @@ export function ListFilter(props: ListFilterProps) {
       change(chips.slice(0, -1), '')
     } else if (event.key === 'ArrowDown' || event.key === 'Enter') {
       event.preventDefault()
-      finish()
+      commitDraft()
       onFocusRows()
     }
   }
@@ -62,7 +61,7 @@ export function ListFilter(props: ListFilterProps) {
       <div className="filter-conditions">
         {chips.map((word, index) => (
           <Chip
-            // A word can occur twice.
+            // The React key includes the index, because a word can occur twice.
             key={`${index} ${word}`}
             word={word}
             onEdit={() => removeAt(index, word)}
@@ -81,7 +80,7 @@ export function ListFilter(props: ListFilterProps) {
             const isComplete = /\S\s$/.test(text) && (text.match(/"/g) ?? []).length % 2 === 0
             change(isComplete ? [...chips, ...filterWords(text)] : chips, isComplete ? '' : text.trimStart())
           }}
-          onBlur={finish}
+          onBlur={commitDraft}
           onKeyDown={onKeyDown}
         />
       </div>
@@ -161,14 +160,14 @@ export function QuickFilters({ presets, value, onChange }: QuickFiltersProps) {
       {presets.map(({ label, filter }) => {
         const presetWords = filterWords(filter)
         const isOn = presetWords.every((word) => words.includes(word))
-        const others = words.filter((word) => !presetWords.includes(word))
+        const otherWords = words.filter((word) => !presetWords.includes(word))
         return (
           <button
             key={label}
             type="button"
             aria-pressed={isOn}
             title={filter}
-            onClick={() => onChange([...others, ...(isOn ? [] : presetWords)].join(' '))}
+            onClick={() => onChange([...otherWords, ...(isOn ? [] : presetWords)].join(' '))}
           >
             {label}
           </button>
@@ -195,7 +194,7 @@ export function ConditionCounts({ value, onChange, countOf }: ConditionCountsPro
   return (
     <ul className="condition-counts" aria-label="Matches of each condition">
       {words.map((word, index) => (
-        // A word can occur twice.
+        // The React key includes the index, because a word can occur twice.
         <li key={`${index} ${word}`}>
           <span className="mono truncate">{word}</span>
           <span>{formatInteger(countOf(word))}</span>

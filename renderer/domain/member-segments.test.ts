@@ -27,18 +27,18 @@ describe('memberSegments', () => {
 })
 
 describe('changeTimes', () => {
-  it('returns the times at which the clients changed, without the start and the end of the history', () => {
+  it('returns the times at which the clients changed, except the start and the end of the history', () => {
     expect(changeTimes(SPANS, memberSegments(SPANS))).toEqual([20, 30, 40, 50])
   })
 })
 
 describe('clientsText', () => {
-  it('lists each client id once, and counts the client ids after the third', () => {
+  it('lists up to three distinct client ids, and shows a count for the rest', () => {
     expect(clientsText(['b', 'a', 'b'])).toBe('a, b')
     expect(clientsText(['a', 'b', 'c', 'd', 'e'])).toBe('a, b, c +2')
   })
 
-  it('joins client ids that differ only in their last number', () => {
+  it('collapses client ids that differ only in their numeric suffix', () => {
     expect(clientsText(['app-1', 'app-12', 'web-1'])).toBe('app-*, web-1')
     expect(clientsText(['app-1.7', 'app-1.8'])).toBe('app-1.7, app-1.8')
   })

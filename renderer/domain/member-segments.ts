@@ -13,8 +13,8 @@ export interface MemberSegment {
 const MAX_LABEL_CLIENTS = 3
 
 /**
- * Returns the periods in which the group had members. Spans with the same client ids are one segment, for example when
- * only the number of members has changed.
+ * Returns the periods in which the group had members. Adjacent spans with the same client ids merge into one segment,
+ * for example when only the number of members has changed.
  */
 export function memberSegments(spans: readonly MemberSpan[]): readonly MemberSegment[] {
   const segments: MemberSegment[] = []
@@ -40,7 +40,10 @@ export function changeTimes(
   return [...times].filter((timeMs) => timeMs !== first?.fromMs && timeMs !== last?.toMs)
 }
 
-/** Returns the different client ids as a text. Client ids that differ only in their last number are one name: `app-*`. */
+/**
+ * Lists the distinct client ids. Ids that differ only in their numeric suffix collapse into one pattern, such as
+ * `app-*`.
+ */
 export function clientsText(clientIds: readonly string[]): string {
   const idsByStem = new Map<string, Set<string>>()
   for (const clientId of clientIds) {

@@ -4,25 +4,26 @@ import './members-band.css'
 
 export interface MembersBandProps {
   readonly segments: readonly MemberSegment[]
-  /** The time axis above or below the band. */
+  /** The time range of the adjacent chart, so that the band lines up with it. */
   readonly range: { readonly fromMs: number; readonly toMs: number }
 }
 
-/** Shows which clients of a group read at which time. The band fills the width of its container. */
+/** A timeline that shows when each client was a member of the group. The band fills the width of its container. */
 export function MembersBand({ segments, range: { fromMs, toMs } }: MembersBandProps) {
-  const partOf = (timeMs: number) => Math.min(1, Math.max(0, (timeMs - fromMs) / Math.max(1, toMs - fromMs)))
+  const fractionAt = (timeMs: number) =>
+    Math.min(1, Math.max(0, (timeMs - fromMs) / Math.max(1, toMs - fromMs)))
   return (
     <ul className="members-band" aria-label="Members over time">
       {segments
         .filter((segment) => segment.toMs > fromMs && segment.fromMs < toMs)
         .map(({ label, ...segment }) => {
-          const start = partOf(segment.fromMs)
+          const start = fractionAt(segment.fromMs)
           return (
             <li
               key={segment.fromMs}
               className="truncate"
               title={label}
-              style={{ '--start': start, '--part': partOf(segment.toMs) - start } as CSSProperties}
+              style={{ '--start': start, '--part': fractionAt(segment.toMs) - start } as CSSProperties}
             >
               {label}
             </li>

@@ -1,7 +1,7 @@
 import { plural } from '../lib/format-number.ts'
 
 /**
- * Returns a message with the brokers that did not respond, because their groups may be missing. Returns null if every
+ * Returns a warning that the groups coordinated by the unreachable brokers may be missing. Returns null if every
  * broker responded.
  */
 export function missingGroupsText(unreachable: readonly number[]): string | null {

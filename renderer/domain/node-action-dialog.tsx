@@ -49,19 +49,19 @@ const LABELS: Readonly<Record<ConfirmedAction, string>> = {
   freeze: 'Freeze',
 }
 
-function consequence(action: ConfirmedAction, { role }: LocalNode): string {
+function consequenceText(action: ConfirmedAction, { role }: LocalNode): string {
   if (role === 'controller') {
     return 'If a majority of the controllers is still running, the cluster continues to work. Otherwise, topics cannot be created or changed, and no leaders are elected, until the controller runs again. Producing and consuming continue on partitions with a leader.'
   }
   switch (action) {
     case 'kill':
-      return 'The broker stops immediately, as in a crash, without a clean shutdown. Its partitions have no leader until the session of the broker times out (after about two seconds) and new leaders are elected. Records that all in-sync replicas have acknowledged are not lost. The broker stays down until you start it.'
+      return 'The broker stops immediately, as in a crash, without a clean shutdown. Its partitions have no leader until its session times out (after about two seconds) and new leaders are elected. Records that all in-sync replicas have acknowledged are not lost. The broker stays down until you start it.'
     case 'restart':
       return 'The broker moves the leadership of its partitions to other brokers, shuts down and starts again. Partitions with a single replica are unavailable during the restart. After the restart, the broker replicates the missing records and then leads its partitions again.'
     case 'stop':
       return 'The broker moves the leadership of its partitions to other brokers and shuts down. Partitions with a single replica are unavailable until you start the broker again.'
     case 'freeze':
-      return 'The broker is suspended, as in a long garbage collection pause. Its connections stay open, but it does not respond, and client requests to it time out. When the session of the broker times out, the controller fences the broker and elects new leaders.'
+      return 'The broker is suspended, as in a long garbage collection pause. Its connections stay open, but it does not respond, and client requests to it time out. When its session times out, the controller fences it and elects new leaders.'
   }
 }
 
@@ -115,7 +115,7 @@ function NodeActionDialog({
   const { action, node } = shownDialog
   const client = useClient()
   const [seconds, setSeconds] = useState<number | null>(DEFAULT_FREEZE_SECONDS)
-  const run = useMutation({
+  const mutation = useMutation({
     mutationFn: async () => {
       if (action === 'freeze') await client.localCluster.freeze({ nodeId: node.id, seconds: seconds ?? 1 })
       else await client.localCluster.node({ nodeId: node.id, action })
@@ -127,12 +127,12 @@ function NodeActionDialog({
       title={`${LABELS[action]} ${nodeName(node).toLowerCase()}`}
       confirmLabel={LABELS[action]}
       isDanger={action === 'kill'}
-      isBusy={run.isPending}
-      problem={run.isError ? errorMessage(run.error) : null}
+      isBusy={mutation.isPending}
+      problem={mutation.isError ? errorMessage(mutation.error) : null}
       onCancel={onClose}
-      onConfirm={() => run.mutate()}
+      onConfirm={() => mutation.mutate()}
     >
-      <p className="secondary">{consequence(action, node)}</p>
+      <p className="secondary">{consequenceText(action, node)}</p>
       {action === 'freeze' && (
         <NumberField
           label="Seconds"

@@ -77,7 +77,7 @@ interface FaultDialogProps {
 function FaultDialog({ shownDialog: { fault, node }, status, onClose }: FaultDialogProps) {
   const props = { node, status, onClose }
   if (fault === 'remove') return <RemoveDialog {...props} />
-  return fault === 'cut' ? <CutOffDialog {...props} /> : <SlowDialog {...props} />
+  return fault === 'cut' ? <CutOffDialog {...props} /> : <SlowDiskDialog {...props} />
 }
 
 interface NodeDialogProps extends Omit<FaultDialogProps, 'shownDialog'> {
@@ -86,7 +86,7 @@ interface NodeDialogProps extends Omit<FaultDialogProps, 'shownDialog'> {
 
 function RemoveDialog({ node, onClose }: NodeDialogProps) {
   const client = useClient()
-  const run = useMutation({
+  const mutation = useMutation({
     mutationFn: () => client.localCluster.removeBroker({ nodeId: node.id }),
     onSuccess: onClose,
   })
@@ -95,10 +95,10 @@ function RemoveDialog({ node, onClose }: NodeDialogProps) {
       title={`Remove ${nodeName(node).toLowerCase()}`}
       confirmLabel="Move and remove"
       isDanger
-      isBusy={run.isPending}
-      problem={run.isError ? errorMessage(run.error) : null}
+      isBusy={mutation.isPending}
+      problem={mutation.isError ? errorMessage(mutation.error) : null}
       onCancel={onClose}
-      onConfirm={() => run.mutate()}
+      onConfirm={() => mutation.mutate()}
     >
       <p className="secondary">
         The {node.partitionCount} replicas of the broker move to other brokers. Each old replica is deleted
@@ -120,19 +120,19 @@ function CutOffDialog({ node, status, onClose }: NodeDialogProps) {
     brokers: nodesByRole(status.nodes).brokers,
     controller: votersOf(status.nodes),
   }
-  const others = nodesByTarget[from].map(({ id }) => id).filter((id) => id !== node.id)
-  const run = useMutation({
-    mutationFn: () => client.localCluster.cutOff({ groups: [[node.id], others] }),
+  const otherNodeIds = nodesByTarget[from].map(({ id }) => id).filter((id) => id !== node.id)
+  const mutation = useMutation({
+    mutationFn: () => client.localCluster.cutOff({ groups: [[node.id], otherNodeIds] }),
     onSuccess: onClose,
   })
   return (
     <ConfirmDialog
       title={`Cut off ${nodeName(node).toLowerCase()}`}
       confirmLabel="Cut off"
-      isBusy={run.isPending}
-      problem={run.isError ? errorMessage(run.error) : null}
+      isBusy={mutation.isPending}
+      problem={mutation.isError ? errorMessage(mutation.error) : null}
       onCancel={onClose}
-      onConfirm={() => run.mutate()}
+      onConfirm={() => mutation.mutate()}
     >
       {node.role === 'broker' && (
         <Segmented<CutOffTarget>
@@ -160,18 +160,18 @@ function cutOffConsequence({ role }: LocalNode, from: CutOffTarget): string {
   }
   switch (from) {
     case 'all':
-      return 'No traffic between the broker and the other nodes. When the session of the broker times out, the controller fences the broker and elects new leaders. Clients still reach the broker, but produce requests with acks=all time out.'
+      return 'No traffic between the broker and the other nodes. When the broker’s session times out, the controller fences the broker and elects new leaders. Clients still reach the broker, but produce requests with acks=all time out.'
     case 'brokers':
       return 'The broker still sends heartbeats to the controller, so it is not fenced. Its followers cannot fetch records, so they leave the ISR. The broker cannot fetch from other brokers.'
     case 'controller':
-      return 'When the session of the broker times out, the controller fences the broker and elects new leaders. The broker can still fetch from other brokers.'
+      return 'When the broker’s session times out, the controller fences the broker and elects new leaders. The broker can still fetch from other brokers.'
   }
 }
 
-function SlowDialog({ node, onClose }: NodeDialogProps) {
+function SlowDiskDialog({ node, onClose }: NodeDialogProps) {
   const client = useClient()
   const [latencyMs, setLatencyMs] = useState<number | null>(DEFAULT_LATENCY_MS)
-  const run = useMutation({
+  const mutation = useMutation({
     mutationFn: () =>
       client.localCluster.slowDisk({ nodeId: node.id, latencyMs: latencyMs ?? DEFAULT_LATENCY_MS }),
     onSuccess: onClose,
@@ -180,10 +180,10 @@ function SlowDialog({ node, onClose }: NodeDialogProps) {
     <ConfirmDialog
       title={`Slow disk for ${nodeName(node).toLowerCase()}`}
       confirmLabel="Slow down disk"
-      isBusy={run.isPending}
-      problem={run.isError ? errorMessage(run.error) : null}
+      isBusy={mutation.isPending}
+      problem={mutation.isError ? errorMessage(mutation.error) : null}
       onCancel={onClose}
-      onConfirm={() => run.mutate()}
+      onConfirm={() => mutation.mutate()}
     >
       <p className="secondary">
         Adds this latency to each write and flush. The node is blocked during this time. Producers wait, and

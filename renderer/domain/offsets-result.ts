@@ -2,7 +2,7 @@ import { AppError } from '#contract/errors'
 import type { OffsetsResult } from '#contract/offsets'
 import { plural } from '../lib/format-number.ts'
 
-/** @throws AppError with the first reason if a partition was not changed. */
+/** @throws AppError if the offset change failed for any partition. The message includes the first error. */
 export function assertAllChanged({ partitions }: Pick<OffsetsResult, 'partitions'>): void {
   const failed = partitions.filter(({ error }) => error !== null)
   const [first] = failed

@@ -8,7 +8,7 @@ const iso = (text: string) => {
   return parsed === null ? null : new Date(parsed).toISOString()
 }
 
-describe('typed times', () => {
+describe('parseTime', () => {
   it('rejects a day that the month does not have', () => {
     expect(iso('2026-02-31 10:00')).toBeNull()
   })

@@ -1,4 +1,7 @@
-/** Parses typed times: `14:30`, `yesterday`, `yesterday 9:00`, `2026-03-01 09:15:30`, `2 h ago`, ISO text, epoch milliseconds. */
+/**
+ * Parses times that the user enters: `14:30`, `yesterday`, `yesterday 9:00`, `2026-03-01 09:15:30`, `2 h ago`, ISO
+ * text, epoch milliseconds.
+ */
 
 import { dayOf, formatDate, type TimeZone } from '../lib/format-time.ts'
 import type { RecordTime } from '../lib/record-time.ts'
@@ -17,7 +20,7 @@ const UNITS_MS: Readonly<Record<string, number>> = {
 
 const AGO = /^(\d+)\s*(s|sec|seconds?|m|min|minutes?|h|hours?|d|days?|w|weeks?)(?:\s+ago)?$/
 
-/** Minimum number of digits of epoch milliseconds: 12 digits are the years 1973 to 2001. */
+/** Shorter numbers are not accepted as epoch milliseconds. The smallest 12-digit timestamp is in 1973. */
 const MIN_EPOCH_DIGITS = 12
 
 /** Maximum number of digits of a 64-bit integer. */
@@ -29,7 +32,7 @@ export interface TimeContext {
 }
 
 /**
- * Returns epoch milliseconds, or null if the text is not a time. A typed number is returned unchanged, even if it is in
+ * Returns epoch milliseconds, or null if the text is not a time. A plain number is returned unchanged, even if it is in
  * microseconds or nanoseconds. A time without a date is on the current day.
  */
 export function parseTime(text: string, context: TimeContext): RecordTime | null {
@@ -38,7 +41,7 @@ export function parseTime(text: string, context: TimeContext): RecordTime | null
   const [, amount, unit = ''] = AGO.exec(trimmed) ?? []
   if (amount !== undefined)
     return Math.max(0, context.nowMs - Number(amount) * (UNITS_MS[unit.charAt(0)] ?? 0))
-  if (/^\d+$/.test(trimmed)) return epochOf(trimmed)
+  if (/^\d+$/.test(trimmed)) return parseEpoch(trimmed)
   const [, day, clock, zone] =
     /^(?:(\d{4}-\d\d-\d\d|today|yesterday)[ T]?)?(\d{1,2}:\d\d(?::\d\d(?:\.\d{1,3})?)?)?(Z|[+-]\d\d:?\d\d)?$/.exec(
       trimmed,
@@ -47,7 +50,7 @@ export function parseTime(text: string, context: TimeContext): RecordTime | null
   const timeOfDay = (clock ?? '00:00').padStart(5, '0')
   const suffix = zone ?? (context.timeZone === 'utc' ? 'Z' : '')
   const date = dateOf(day ?? 'today', context)
-  // Date.parse turns February 31 into a day in March.
+  // Reject dates such as February 31, which JavaScript rolls over into March.
   if (new Date(date).getUTCDate() !== Number(date.slice(-2))) return null
   const parsed = Date.parse(`${date}T${timeOfDay.length === 4 ? `0${timeOfDay}` : timeOfDay}${suffix}`)
   return Number.isNaN(parsed) ? null : parsed
@@ -61,7 +64,7 @@ function dateOf(day: string, { timeZone, nowMs }: TimeContext): string {
 }
 
 /** Returns large numbers as strings, because a JavaScript number cannot represent all timestamps in nanoseconds. */
-function epochOf(digits: string): RecordTime | null {
+function parseEpoch(digits: string): RecordTime | null {
   if (digits.length < MIN_EPOCH_DIGITS || digits.length > MAX_EPOCH_DIGITS) return null
   const value = BigInt(digits)
   if (BigInt.asIntN(64, value) !== value) return null

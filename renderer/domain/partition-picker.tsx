@@ -7,7 +7,7 @@ import { formatPartitions, parsePartitions } from './partition-picker-text.ts'
 
 export interface PartitionPickerProps {
   readonly partitionCount: number
-  /** Empty selects all partitions. */
+  /** An empty list means all partitions. */
   readonly selected: readonly number[]
   readonly onChange: (selected: readonly number[]) => void
 }

@@ -25,7 +25,7 @@ export function PlanProvider({ children }: { readonly children: ReactNode }) {
     [client, connectionId],
   )
   const { latest } = useLatest(openStream)
-  // After a change of the connection, the latest item belongs to the previous connection until the new stream opens.
+  // Right after the user switches connections, `latest` still belongs to the previous one, so ignore it.
   const changes = latest?.connectionId === connectionId ? latest.changes : NO_CHANGES
   return <PlanContext value={changes}>{children}</PlanContext>
 }
@@ -34,7 +34,7 @@ export interface Plan {
   readonly changes: readonly ClusterChange[]
   readonly isOpen: boolean
   readonly setOpen: (isOpen: boolean) => void
-  /** Adds changes to the plan and opens its panel. */
+  /** Stages the changes and opens the panel of staged changes. */
   readonly stage: (changes: readonly ClusterChange[]) => Promise<void>
 }
 

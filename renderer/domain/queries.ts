@@ -18,7 +18,7 @@ const SLOW_REFRESH_INTERVAL_MS = 30_000
 /** Refresh interval of detail views, such as one topic. */
 export const DETAIL_INTERVAL_MS = 2_000
 
-/** Interval of the samples in the history. */
+/** Sampling interval of the metrics history. */
 const SAMPLE_INTERVAL_MS = 10_000
 
 export const connectionKey = (id: ConnectionId) => ['connection', id] as const

@@ -15,7 +15,7 @@ import { errorMessage } from './describe-error.tsx'
 import './cluster-events.css'
 
 /** Time for which the result stays visible. */
-const SHOWN_AFTER_END_MS = 60_000
+const RESULT_VISIBLE_MS = 60_000
 
 /** Returns the menu entry for a rolling restart, and the dialog. */
 export function useRollingRestart(status: LocalClusterStatus | undefined): {
@@ -24,7 +24,7 @@ export function useRollingRestart(status: LocalClusterStatus | undefined): {
 } {
   const client = useClient()
   const [isDialogOpen, setDialogOpen] = useState(false)
-  const run = useMutation({
+  const mutation = useMutation({
     mutationFn: () => client.localCluster.rollingRestart({}),
     onSuccess: () => setDialogOpen(false),
   })
@@ -45,13 +45,13 @@ export function useRollingRestart(status: LocalClusterStatus | undefined): {
       <ConfirmDialog
         title="Restart the brokers one by one"
         confirmLabel="Restart"
-        isBusy={run.isPending}
-        problem={run.isError ? errorMessage(run.error) : null}
+        isBusy={mutation.isPending}
+        problem={mutation.isError ? errorMessage(mutation.error) : null}
         onCancel={() => {
-          run.reset()
+          mutation.reset()
           setDialogOpen(false)
         }}
-        onConfirm={() => run.mutate()}
+        onConfirm={() => mutation.mutate()}
       >
         <p className="secondary">
           Each broker moves the leadership of its partitions to other brokers, shuts down and starts again.
@@ -73,7 +73,7 @@ export function RollingRestartLine({ rolling }: { readonly rolling: RollingResta
   const cancel = useMutation({ mutationFn: () => client.localCluster.cancelRollingRestart({}) })
   if (rolling === null) return null
   const { state, nodeId, doneCount, brokerCount, endedAtMs, startedAtMs } = rolling
-  if (endedAtMs !== null && nowMs() - endedAtMs > SHOWN_AFTER_END_MS) return null
+  if (endedAtMs !== null && nowMs() - endedAtMs > RESULT_VISIBLE_MS) return null
   const count = `${doneCount} of ${plural(brokerCount, 'broker')}`
   if (state !== 'running') {
     const tookMs = (endedAtMs ?? startedAtMs) - startedAtMs

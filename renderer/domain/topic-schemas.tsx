@@ -4,18 +4,18 @@ import { useConnectionId } from './connection-context.tsx'
 import { schemaQueries } from './queries.ts'
 import { SubjectLink } from './topic-link.tsx'
 
-/** Subjects are rarely added. */
-const LIST_AGE_MS = 60_000
+/** The subject list can be cached this long, because subjects are rarely added. */
+const SUBJECTS_STALE_MS = 60_000
 
 /**
- * Returns the subjects of a topic by the default naming strategy, `TOPIC-key` and `TOPIC-value`. Empty without a schema
+ * Returns the subjects of a topic according to TopicNameStrategy: `TOPIC-key` and `TOPIC-value`. Empty without a schema
  * registry.
  */
 export function useTopicSubjects(topic: string): readonly string[] {
   const { data } = useQuery({
     ...schemaQueries.list(useClient(), useConnectionId()),
     refetchInterval: false,
-    staleTime: LIST_AGE_MS,
+    staleTime: SUBJECTS_STALE_MS,
     select: ({ subjects }) => [`${topic}-key`, `${topic}-value`].filter((name) => subjects.includes(name)),
   })
   return data ?? []

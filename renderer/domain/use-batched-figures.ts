@@ -7,10 +7,10 @@ import { type QueryKey, replaceEqualDeep, useQuery, useQueryClient } from '@tans
 import { useEffect, useState } from 'react'
 import { nowMs } from '../lib/now.ts'
 
-/** Maximum age of the statistics of hidden rows, if a sort order or a filter needs them. */
+/** Refresh interval for off-screen rows, when sorting or filtering needs their statistics. */
 const BACKGROUND_AGE_MS = 60_000
 const IDLE_PAUSE_MS = 500
-const LATE_AFTER_MS = 4_000
+const SLOW_AFTER_MS = 4_000
 const ERROR_PAUSE_MS = 5_000
 
 export interface LoadedFigures<T> {
@@ -42,7 +42,7 @@ export interface FiguresView<T> {
   readonly byName: LoadedFiguresByName<T>
   /** The error of the last batch, or null. */
   readonly error: unknown
-  /** True if the current batch takes longer than `LATE_AFTER_MS`. */
+  /** True if the current batch takes longer than `SLOW_AFTER_MS`. */
   readonly isLate: boolean
 }
 
@@ -81,34 +81,34 @@ export function useBatchedFigures<T>(source: FigureSource<T>, request: FigureReq
 }
 
 /**
- * Returns the names to load next. Visible rows with missing or old statistics are first. Returns an empty list if all
- * statistics are up to date.
+ * Returns the names to load next. Visible rows with missing or stale statistics come first. Returns an empty list if
+ * all statistics are up to date.
  */
 function nextBatch<T>(
   { viewAgeMs, maxBatch }: FigureSource<T>,
-  known: LoadedFiguresByName<T>,
+  cached: LoadedFiguresByName<T>,
   { visibleNames, allNames, needsAll }: FigureRequest,
 ): string[] {
   const now = nowMs()
   const isOlderThan = (maxAgeMs: number) => (name: string) =>
-    now - (known.get(name)?.readAtMs ?? 0) > maxAgeMs
+    now - (cached.get(name)?.readAtMs ?? 0) > maxAgeMs
   const visible = visibleNames.filter(isOlderThan(viewAgeMs)).slice(0, maxBatch)
   if (visible.length > 0 || !needsAll) return visible
-  const missing = allNames.filter((name) => !known.has(name)).slice(0, maxBatch)
+  const missing = allNames.filter((name) => !cached.has(name)).slice(0, maxBatch)
   return missing.length > 0 ? missing : allNames.filter(isOlderThan(BACKGROUND_AGE_MS)).slice(0, maxBatch)
 }
 
 function addBatch<T>(
   { nameOf }: FigureSource<T>,
-  known: LoadedFiguresByName<T>,
+  cached: LoadedFiguresByName<T>,
   batch: readonly T[],
 ): LoadedFiguresByName<T> {
   const readAtMs = nowMs()
-  const next = new Map(known)
+  const next = new Map(cached)
   for (const figures of batch) {
     const name = nameOf(figures)
-    // Rows with the same statistics do not re-render.
-    next.set(name, { figures: replaceEqualDeep(known.get(name)?.figures, figures), readAtMs })
+    // Keep the old object if nothing changed, so that the row does not re-render.
+    next.set(name, { figures: replaceEqualDeep(cached.get(name)?.figures, figures), readAtMs })
   }
   return next
 }
@@ -130,7 +130,7 @@ async function loadRepeatedly<T>(loader: FigureLoader<T>): Promise<void> {
       await wait(IDLE_PAUSE_MS, signal)
       continue
     }
-    const timer = setTimeout(() => onLate(true), LATE_AFTER_MS)
+    const timer = setTimeout(() => onLate(true), SLOW_AFTER_MS)
     try {
       const batch = await source.read(names, signal)
       if (!signal.aborted) onRead(batch)

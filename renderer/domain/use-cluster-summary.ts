@@ -15,7 +15,8 @@ const UNFENCED_INTERVAL_MS = 300
 
 /**
  * Returns the brokers of the current connection and refreshes them periodically. In the local cluster, the supervisor
- * detects immediately that a broker is down. The controller detects it after the session timeout.
+ * detects immediately that a broker is down. The controller notices only after the session timeout, so this hook marks
+ * such brokers as down in the meantime.
  */
 export function useClusterSummary() {
   const client = useClient()

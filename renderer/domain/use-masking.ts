@@ -13,7 +13,10 @@ export function useMaskingKey(): string {
   return isMasking ? JSON.stringify(maskingRules) : ''
 }
 
-/** The state changes only after the services have saved it, so that the next read is masked. */
+/**
+ * Toggles masking. `isMasking` changes only after the back end has saved the setting, so the reload that follows is
+ * already masked.
+ */
 export function useMasking(): { readonly isMasking: boolean; readonly toggle: () => void } {
   const client = useClient()
   const { isMasking } = useSettings().settings

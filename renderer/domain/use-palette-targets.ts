@@ -6,7 +6,7 @@ import { useClient } from '../bridge/client-context.tsx'
 import type { PaletteTarget } from '../navigation/feature.ts'
 import { useConnections } from './connection-context.tsx'
 
-/** Maximum age of the lists of other connections. */
+/** How long the resource lists of other connections are cached. */
 const OTHER_CONNECTIONS_STALE_MS = 60_000
 
 export interface PaletteTargetSource<T> {

@@ -10,7 +10,7 @@ import {
   useBatchedFigures,
 } from './use-batched-figures.ts'
 
-const VIEW_AGE_MS = 5_000
+const VISIBLE_REFRESH_MS = 5_000
 
 /**
  * Loads the statistics of topics. Visible topics are refreshed every five seconds. Other topics are loaded only if a
@@ -23,7 +23,7 @@ export function useTopicStats(request: FigureRequest): FiguresView<TopicStats> {
     (): FigureSource<TopicStats> => ({
       queryKey: [...topicQueries.all(connectionId), 'stats'],
       maxBatch: MAX_STATS_TOPICS,
-      viewAgeMs: VIEW_AGE_MS,
+      viewAgeMs: VISIBLE_REFRESH_MS,
       read: (names, signal) => client.topics.stats({ connectionId, names }, { signal }),
       nameOf: ({ name }) => name,
     }),

@@ -59,13 +59,13 @@ export function Duration({ ms }: { readonly ms: number | null }) {
 export interface TimestampProps {
   readonly ms: RecordTime | null
   /**
-   * `time`: the time, with the date if it is not today. `short`: the same, but without milliseconds after a date.
-   * `full`: date and time. `timeOfDay`: the time, with the date only for screen readers. `ago`: relative time.
+   * `time`: the time, with the date if it is not today. `short`: the same, but omits the milliseconds when the date is
+   * shown. `full`: date and time. `timeOfDay`: the time, with the date only for screen readers. `ago`: relative time.
    */
   readonly form?: 'time' | 'short' | 'full' | 'timeOfDay' | 'ago'
 }
 
-/** A time in the time zone of the settings. The tooltip has the time with its offset. */
+/** A time in the time zone of the settings. The tooltip shows the ISO time with its UTC offset. */
 export function Timestamp({ ms: time, form = 'time' }: TimestampProps) {
   const { timeZone } = useSettings().settings
   if (time === null || Number(time) < 0) return <Missing reason="no timestamp" />
@@ -91,8 +91,8 @@ export function Timestamp({ ms: time, form = 'time' }: TimestampProps) {
 }
 
 /**
- * A timestamp that is too large for milliseconds. Shows the number, and the date if the number is in microseconds or
- * nanoseconds.
+ * A timestamp that is too large for milliseconds. Shows the raw number, and the date that results from reading it as
+ * microseconds or nanoseconds.
  */
 function TooLargeTimestamp({
   time,

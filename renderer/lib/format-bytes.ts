@@ -20,7 +20,7 @@ export function formatRate(perSec: number, unit = 'rec'): string {
   return `${formatRateNumber(perSec)} ${unit}/s`
 }
 
-/** The number of a rate, for columns whose header has the unit. */
+/** Formats a rate without its unit, for columns whose header shows the unit. */
 export function formatRateNumber(perSec: number): string {
   if (perSec === 0) return '0'
   if (perSec < 0.1) return '<0.1'

@@ -39,7 +39,7 @@ function formatTwoUnits(ms: number, { unit, name, minorUnit, minorName }: UnitPa
 
 const WEEK = 7 * DAY
 
-/** Names of units, and the number of milliseconds. `m` means minutes. */
+/** A pattern for the spellings of each unit, and its length in milliseconds. `m` means minutes. */
 const UNITS_MS: readonly (readonly [names: string, ms: number])[] = [
   ['ms|milliseconds?', 1],
   ['s|secs?|seconds?', SECOND],

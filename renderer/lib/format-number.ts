@@ -8,7 +8,7 @@ export function formatInteger(value: number | string): string {
   return Number(value) < 0 ? `\u2212${grouped}` : grouped
 }
 
-/** Formats `12 400 000` as `12.4M`. Show the exact number in a tooltip. */
+/** Formats `12 400 000` as `12.4M`. Callers should show the exact number in a tooltip. */
 export function formatCompact(value: number): string {
   const magnitude = Math.abs(value)
   if (magnitude < 10_000) return formatInteger(value)
@@ -32,7 +32,7 @@ export function formatPercent(ratio: number): string {
   return `${Math.round(percent)}${THIN_SPACE}%`
 }
 
-/** Returns a number with its noun: `3, 'topic'` returns `3 topics`. */
+/** Formats a count with its noun: `plural(3, 'topic')` is `3 topics`. */
 export function plural(count: number, noun: string, nouns = `${noun}s`): string {
   return `${formatInteger(count)} ${count === 1 ? noun : nouns}`
 }

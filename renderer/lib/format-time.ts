@@ -1,6 +1,6 @@
 export type TimeZone = 'local' | 'utc'
 
-interface Parts {
+interface DateParts {
   readonly year: number
   readonly month: number
   readonly day: number
@@ -65,7 +65,7 @@ export function zoneLabel(zone: TimeZone, atMs: number): string {
   return `UTC${offsetMinutes < 0 ? '\u2212' : '+'}${hours}${minutes === 0 ? '' : `:${padTwoDigits(minutes)}`}`
 }
 
-function partsOf(timestampMs: number, zone: TimeZone): Parts {
+function partsOf(timestampMs: number, zone: TimeZone): DateParts {
   const date = new Date(timestampMs)
   return zone === 'utc'
     ? {

@@ -1,6 +1,6 @@
 /**
  * Subsequence matching for names: `ordv2` finds `orders.v2`. Exact matches have the highest score, then prefixes,
- * then matches at the start of a word. Names that do not match need no memory allocation. A search in 10,000 names
+ * then matches at the start of a word. Rejecting a name allocates no memory. A search in 10,000 names
  * takes a few milliseconds.
  */
 export interface FuzzyMatch {
@@ -48,7 +48,7 @@ function matchLower(needle: string, text: string, lower: string): FuzzyMatch | n
   return { score: contiguousScore(needle, text, contiguousAt), positions }
 }
 
-/** The score of `matchLower`. Allocates no positions for the most frequent matches. */
+/** Returns the same score as `matchLower`, but skips building the positions for substring matches, the common case. */
 function scoreLower(needle: string, text: string, lower: string): number | null {
   const contiguousAt = needle.length === 0 ? -1 : bestOccurrence(needle, lower, text)
   if (contiguousAt >= 0) return contiguousScore(needle, text, contiguousAt)

@@ -16,7 +16,7 @@ export interface JsonEntry {
   readonly value: JsonNode
 }
 
-/** A part of the source text, from `start` to before `end`. */
+/** A part of the source text, from `start` (inclusive) to `end` (exclusive). */
 export interface Span {
   readonly start: number
   readonly end: number
@@ -35,7 +35,7 @@ export type JsonResult =
 
 export type JsonTokenType = 'punctuation' | 'key' | 'string' | 'number' | 'boolean' | 'null' | 'space'
 
-/** A part of the source text, for syntax colouring. The tokens of a document contain its whole text. */
+/** A part of the source text, for syntax colouring. Together, the tokens cover the whole text. */
 export interface JsonToken extends Span {
   readonly type: JsonTokenType
 }

@@ -6,7 +6,7 @@
 /** The first change is sent immediately. Further changes within this time are sent together. */
 const SAVE_INTERVAL_MS = 300
 
-/** Maximum length of a key, as in the contract. Names of subjects can be longer. */
+/** The back end's limit for key length. A key that contains a long subject name can exceed it. */
 const MAX_KEY_CHARACTERS = 1_024
 
 /** Session storage key for changes that the back end had not confirmed when the window closed. */
@@ -99,7 +99,7 @@ function restoreUnsaved(): void {
     const stored: unknown = JSON.parse(sessionStorage.getItem(UNSAVED_KEY) ?? '[]')
     sessionStorage.removeItem(UNSAVED_KEY)
     for (const [key, text] of stored as [string, string | null][]) {
-      // Only `saveBeforeClose` writes this entry.
+      // The cast is safe, because only `saveBeforeClose` writes this entry.
       if (unsaved.has(key)) continue
       unsaved.set(key, text)
       setText(key, text)

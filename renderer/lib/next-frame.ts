@@ -1,4 +1,4 @@
-/** The browser paints no frames if the window becomes hidden. */
+/** A fallback timeout, because the browser stops painting if the window becomes hidden during the wait. */
 const MAX_WAIT_MS = 100
 
 /** Resolves after the browser has painted the next frame. Resolves immediately in a hidden window. */

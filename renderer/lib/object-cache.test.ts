@@ -2,7 +2,7 @@ import { describe, expect, it } from 'vitest'
 import { createObjectCache } from './object-cache.ts'
 
 describe('createObjectCache', () => {
-  it('returns the first object while the properties are the same', () => {
+  it('returns the cached object while its properties are unchanged', () => {
     const keep = createObjectCache<{ readonly name: string; readonly size: number }>()
     const key = {}
     const first = keep(key, { name: 'orders', size: 1 })

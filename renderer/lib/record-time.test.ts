@@ -16,11 +16,11 @@ describe('timestamps of records', () => {
       '9223372036854775807',
       { unit: 'nanoseconds', timestampMs: Date.parse('2262-04-11T23:47:16.854Z') },
     ],
-  ])('have the expected probable unit for %s', (_what, time, expected) => {
+  ])('have their unit guessed correctly: %s', (_what, time, expected) => {
     expect(probableTimeOf(time)).toEqual(expected)
   })
 
-  it('are copied as an ISO date in milliseconds, and as the number in other units', () => {
+  it('are copied as an ISO date if they are milliseconds, and as the raw number otherwise', () => {
     const times = [AT_MS, '1700000000123456789', -1, '-9223372036854775808']
     expect(times.map(timestampAsText)).toEqual([
       '2023-11-14T22:13:20.123Z',

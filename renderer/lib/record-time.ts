@@ -4,7 +4,7 @@
  */
 export type RecordTime = number | string
 
-/** The last millisecond of the year 9999. Later timestamps are microseconds or nanoseconds. */
+/** The last millisecond of the year 9999. Larger timestamps are assumed to be microseconds or nanoseconds. */
 const LAST_PLAUSIBLE_MS = 253_402_300_799_999
 
 /** The probable unit and date of a timestamp that is too large for milliseconds. */

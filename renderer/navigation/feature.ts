@@ -9,8 +9,8 @@ export interface FeaturePage {
   readonly title: (params: PageParams) => string
   readonly icon: ReactNode
   /**
-   * True for the page of an object, such as a topic or a group. If the user opens another object, the new page
-   * replaces this tab. The user can keep the tab.
+   * True for the detail page of a resource, such as a topic or a group. It opens in a preview tab, which the next
+   * detail page replaces unless the user chooses "Keep open".
    */
   readonly isObject?: boolean
 }
@@ -36,10 +36,10 @@ export interface CommandContext {
 export interface Command {
   readonly id: string
   readonly title: string
-  /** Other words that find the action. */
+  /** Additional search terms for the action. */
   readonly keywords?: string
   readonly shortcut?: string
-  /** True for an action on one object, such as a broker. Without a query, it is below the other actions. */
+  /** True for an action on one object, such as a broker. It ranks below general actions that match equally well. */
   readonly isForOneObject?: boolean
   /** Null when the command is available. */
   readonly disabledReason?: string | null
@@ -47,9 +47,9 @@ export interface Command {
   readonly run: (() => void) | ObjectChoice
 }
 
-/** The second step of an action, such as the topic for “Produce to topic…”. */
+/** Asks the user to pick the target of an action, such as the topic for “Produce to topic…”. */
 export interface ObjectChoice {
-  /** The objects of the current connection with this `kind`. */
+  /** The palette offers the current connection's targets of this kind, such as `Topic`. */
   readonly kind: string
   /** Receives the label of the selected object. */
   readonly onChoose: (label: string) => void

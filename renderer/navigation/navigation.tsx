@@ -78,15 +78,15 @@ export type SearchChange<S extends z.ZodObject> = {
  */
 export function useSearchState<S extends z.ZodObject>(
   schema: S,
-): readonly [z.output<S>, (updateTabs: SearchChange<S>) => void] {
+): readonly [z.output<S>, (change: SearchChange<S>) => void] {
   const raw = useRouterState({ select: (state) => state.location.search as PageSearch })
   const navigate = useNavigate()
   const value = useMemo(() => schema.parse(raw), [schema, raw])
   const set = useCallback(
-    (updateTabs: SearchChange<S>) => {
+    (change: SearchChange<S>) => {
       void navigate({
         to: '.',
-        search: (current: PageSearch) => withoutEmpty({ ...current, ...updateTabs }),
+        search: (current: PageSearch) => withoutEmpty({ ...current, ...change }),
         replace: true,
       })
     },

@@ -21,7 +21,7 @@ it('stores only values with isStored', () => {
   expect(readStored(`page.${orders.path}`, (value) => value)).toEqual({ search: 'error' })
 })
 
-it('removes the state of a tab that closes or is replaced by the next object', () => {
+it('removes the state of a tab that is closed, or of a preview tab that is replaced', () => {
   const closedTabs: string[] = []
   const unsubscribe = onTabClosed((path) => closedTabs.push(path))
   visitPage(orders, true)

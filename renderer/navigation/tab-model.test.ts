@@ -21,7 +21,7 @@ describe('visitTab', () => {
     expect(tabs.map(({ href }) => href)).toEqual(['a?q=1', 'b'])
   })
 
-  it('replaces the preview tab when the next object opens', () => {
+  it('replaces the preview tab when another detail page opens', () => {
     expect(paths(visitTab([tab('a'), tab('t1', true)], tab('t2', true), 'a'))).toEqual(['a', 't2'])
   })
 

@@ -9,7 +9,7 @@ export interface OpenTab {
   /** Name of the page, as in `PageRoute`. */
   readonly page: string
   readonly params: PageParams
-  /** True if the next opened object replaces this tab. False after the user has decided to keep the tab. */
+  /** True for a preview tab, which the next detail page replaces. Becomes false when the user chooses "Keep open". */
   readonly isPreview: boolean
 }
 
@@ -33,7 +33,7 @@ export function visitTab(tabs: TabList, tab: OpenTab, afterPath: string | null):
   return withinLimit(tabs.toSpliced(insertIndex, 0, tab), tab.path)
 }
 
-/** Marks a tab so that the next opened object does not replace it. */
+/** Turns a preview tab into a permanent tab. */
 export function keepTab(tabs: TabList, path: string): TabList {
   return tabs.map((tab) => (tab.path === path && tab.isPreview ? { ...tab, isPreview: false } : tab))
 }

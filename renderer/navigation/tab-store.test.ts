@@ -6,7 +6,7 @@ const topics = { page: 'topics', params: {}, href: '/c/local/topics', path: '/c/
 beforeEach(() => tabStore.set({ connectionId: '', tabs: [], activePath: null, closedTabs: [] }))
 
 describe('tabStore', () => {
-  it('has the visited page as the active tab', () => {
+  it('makes the visited page the active tab', () => {
     visitPage(topics, false)
     expect(tabStore.get()).toMatchObject({ activePath: topics.path, tabs: [{ page: 'topics' }] })
   })
@@ -16,7 +16,7 @@ describe('tabStore', () => {
     ['?dialog=create&filter=a', '?filter=a'],
     ['?filter=a&dialog=create', '?filter=a'],
     ['?filter=dialog', '?filter=dialog'],
-  ])('keeps the URL %j without the open dialog', (search, kept) => {
+  ])('strips the dialog parameter when it stores %j', (search, kept) => {
     visitPage({ ...topics, href: topics.href + search }, false)
     expect(tabStore.get().tabs[0]?.href).toBe(topics.href + kept)
   })

@@ -8,7 +8,7 @@ export interface TabState {
   readonly tabs: TabList
   /** Path of the active tab; null if no tab is active. */
   readonly activePath: string | null
-  /** Closed tabs that the user can open again. The last closed tab is the last entry. */
+  /** Closed tabs that the user can open again. The most recently closed tab is last. */
   readonly closedTabs: readonly OpenTab[]
 }
 
@@ -59,7 +59,7 @@ function withoutDialog(href: string): string {
   return href.replace(/([?&])dialog=[^&]*&?/, '$1').replace(/[?&]$/, '')
 }
 
-/** Makes no tab active. Called when the URL matches no page. */
+/** Deactivates the active tab. Called when the URL matches no page. */
 export function deactivateTab(): void {
   if (tabStore.get().activePath !== null) updateTabs((state) => ({ ...state, activePath: null }))
 }

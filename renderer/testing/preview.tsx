@@ -5,7 +5,7 @@
 import '../styles/all.ts'
 import { createRoot } from 'react-dom/client'
 import { App } from '../app/app.tsx'
-import { createFixedLink } from '../bridge/host-link.ts'
+import { createFixedBackendConnection } from '../bridge/backend-connection.ts'
 import { createFakeClient, type FakeClientOptions } from './fake-client.ts'
 
 const LARGE_TOPIC_COUNT = 10_000
@@ -26,4 +26,4 @@ const client = createFakeClient({
   settings: { theme, timeZone: 'utc', hasSeenWelcome: query.get('welcome') === null },
 })
 const root = document.getElementById('root')
-if (root !== null) createRoot(root).render(<App link={createFixedLink(client)} />)
+if (root !== null) createRoot(root).render(<App link={createFixedBackendConnection(client)} />)

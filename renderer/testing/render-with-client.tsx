@@ -4,8 +4,8 @@ import type { RenderResult } from 'vitest-browser-react'
 import type { AppClient } from '#contract'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { createQueryClient } from '../app/query-client.ts'
-import { HostLinkProvider } from '../bridge/client-context.tsx'
-import { createFixedLink } from '../bridge/host-link.ts'
+import { createFixedBackendConnection } from '../bridge/backend-connection.ts'
+import { BackendConnectionProvider } from '../bridge/client-context.tsx'
 import { ConnectionsProvider } from '../domain/connection-context.tsx'
 import { GuardProvider } from '../domain/guarded-action.tsx'
 import { SettingsProvider } from '../domain/settings-context.tsx'
@@ -15,13 +15,13 @@ import { renderWidget } from './render-widget.tsx'
 export function renderWithClient(children: ReactNode, client: AppClient): Promise<RenderResult> {
   return renderWidget(
     <QueryClientProvider client={createQueryClient()}>
-      <HostLinkProvider link={createFixedLink(client)}>
+      <BackendConnectionProvider link={createFixedBackendConnection(client)}>
         <SettingsProvider>
           <ConnectionsProvider currentId={LOCAL_CONNECTION_ID}>
             <GuardProvider>{children}</GuardProvider>
           </ConnectionsProvider>
         </SettingsProvider>
-      </HostLinkProvider>
+      </BackendConnectionProvider>
     </QueryClientProvider>,
   )
 }

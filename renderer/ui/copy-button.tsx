@@ -4,7 +4,7 @@ import { copyText } from '../lib/clipboard.ts'
 import { IconButton } from './button.tsx'
 
 export interface CopyButtonProps {
-  /** A function loads the text after the click. Use it for secrets. */
+  /** The text to copy. Pass a function to load it only on click, for example for secrets. */
   readonly text: string | (() => Promise<string>)
   /** The text after `Copy` in the label, for example `bootstrap servers`. */
   readonly what: string

@@ -85,7 +85,7 @@ export interface DialogFooterProps {
   readonly disabledReason?: string | null
   readonly cancelLabel?: string
   readonly onCancel: () => void
-  /** Undefined in a form, because the button submits the form. */
+  /** Omit it inside a form; the button then submits the form. */
   readonly onConfirm?: () => void
   /** Content at the left of the buttons. */
   readonly aside?: ReactNode

@@ -87,7 +87,7 @@ const MENU_DEFAULTS = {
 
 function MenuEntries({ entries }: { readonly entries: readonly MenuEntry[] }) {
   return entries.map((entry, index) => {
-    // Dividers have no id, so their index is the key.
+    // Dividers have no id, so the React key is their index.
     if (entry === 'divider') return <MantineMenu.Divider key={`divider-${index}`} />
     if (!isAction(entry)) return <MantineMenu.Label key={entry.caption}>{entry.caption}</MantineMenu.Label>
     return <Entry key={entry.id} action={entry} />

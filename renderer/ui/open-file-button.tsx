@@ -11,7 +11,7 @@ export function OpenFileButton({ onOpen }: { readonly onOpen: (text: string) => 
   const [status, setStatus] = useState('')
   const reset = useRef<() => void>(null)
   const open = (file: File | null) => {
-    reset.current?.() // the same file can be opened again
+    reset.current?.() // reset, so that choosing the same file again fires a change event
     if (file === null) return
     const isTooLarge = file.size > MAX_FILE_BYTES
     setStatus(isTooLarge ? `${file.name} is larger than ${formatBytes(MAX_FILE_BYTES)}.` : file.name)

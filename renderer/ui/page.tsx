@@ -4,7 +4,7 @@ import { StaleContext } from './stale-context.ts'
 import { useIsOlder } from './use-is-older.ts'
 import './page.css'
 
-/** Three refresh intervals of a list. */
+/** Data counts as stale after this time, which is three refresh intervals of a list. */
 const STALE_AFTER_MS = 15_000
 
 export interface PageProps {
@@ -12,7 +12,7 @@ export interface PageProps {
   readonly title: ReactNode
   /** Uses the monospaced font, for names of objects. */
   readonly isTitleData?: boolean
-  /** The views of an object, after the title. The summary is then on the right. */
+  /** Tabs shown next to the title. If they are present, the summary moves to the right. */
   readonly views?: ReactNode
   /** State and important numbers, next to the title. */
   readonly summary?: ReactNode

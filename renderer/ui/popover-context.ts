@@ -1,4 +1,7 @@
 import { createContext } from 'react'
 
-/** Whether a component is in a popover. A click outside closes the popover, so lists of options must be inside. */
+/**
+ * True inside a popover. Dropdowns must then not render in a portal, because a click on them would count as outside and
+ * close the popover.
+ */
 export const PopoverContext = createContext(false)

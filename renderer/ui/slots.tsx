@@ -1,5 +1,5 @@
 /**
- * Parts of the window whose content comes from the current page: the inspector, and the text at the left of the
+ * The areas of the window whose content comes from the current page: the inspector, and the text at the left of the
  * status bar. The shell provides the elements, and pages render into them with React portals.
  */
 import { useMediaQuery } from '@mantine/hooks'
@@ -10,15 +10,15 @@ import { asBoolean, readStored, writeStored } from '../lib/local-store.ts'
 
 const inspectorElement = createStore<HTMLElement | null>(null)
 const statusElement = createStore<HTMLElement | null>(null)
-const inspectorUsers = createStore(0)
+const mountedInspectorCount = createStore(0)
 const inspectorOpen = createStore(readStored('inspector.open', asBoolean) ?? false)
 
 /** Renders content into the inspector. Visible only while the inspector is open. */
 export function Inspector({ title, children }: { readonly title: ReactNode; readonly children: ReactNode }) {
   const element = useStore(inspectorElement)
   useEffect(() => {
-    inspectorUsers.update((count) => count + 1)
-    return () => inspectorUsers.update((count) => count - 1)
+    mountedInspectorCount.update((count) => count + 1)
+    return () => mountedInspectorCount.update((count) => count - 1)
   }, [])
   return element === null
     ? null
@@ -45,7 +45,7 @@ export interface InspectorControl {
 
 export function useInspector(): InspectorControl {
   const isOpen = useStore(inspectorOpen)
-  const isUsed = useStore(inspectorUsers) > 0
+  const isUsed = useStore(mountedInspectorCount) > 0
   return { isOpen, isUsed, setOpen: setInspectorOpen, toggle: () => setInspectorOpen(!inspectorOpen.get()) }
 }
 

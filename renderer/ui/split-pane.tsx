@@ -18,7 +18,7 @@ export interface SplitPaneProps {
   readonly storageKey: string
 }
 
-const KEY_STEP = 16
+const KEYBOARD_STEP_PX = 16
 
 /**
  * Two panes with a divider. The user moves the divider with the mouse or the arrow keys. A double click restores the
@@ -52,7 +52,7 @@ export function SplitPane(props: SplitPaneProps) {
     const back = isVertical ? 'ArrowUp' : 'ArrowLeft'
     if (event.key !== forward && event.key !== back) return
     event.preventDefault()
-    resize(size + sign * (event.key === forward ? KEY_STEP : -KEY_STEP))
+    resize(size + sign * (event.key === forward ? KEYBOARD_STEP_PX : -KEYBOARD_STEP_PX))
   }
   const sidePane =
     side === null ? null : (

@@ -3,7 +3,7 @@ import { type ReactNode, useContext } from 'react'
 import { PopoverContext } from './popover-context.ts'
 import './field.css'
 
-/** More suggestions would not help, and thousands would block the UI. */
+/** Limits the dropdown, because rendering thousands of suggestions would block the UI. */
 const MAX_SHOWN_SUGGESTIONS = 50
 
 export interface SuggestFieldProps {

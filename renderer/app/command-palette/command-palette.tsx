@@ -2,17 +2,17 @@ import { Modal } from '@mantine/core'
 import { useEffect, useId, useRef } from 'react'
 import { KeyHint } from '../../ui/key-hint.tsx'
 import { PaletteOption } from './palette-option.tsx'
-import type { FrameActions } from './use-frame-commands.ts'
 import { usePalette } from './use-palette.ts'
+import type { ShellActions } from './use-shell-commands.ts'
 import './command-palette.css'
 
 export interface CommandPaletteProps {
   readonly isOpen: boolean
   readonly onClose: () => void
-  readonly frame: FrameActions
+  readonly shellActions: ShellActions
 }
 
-export function CommandPalette({ isOpen, onClose, frame }: CommandPaletteProps) {
+export function CommandPalette({ isOpen, onClose, shellActions }: CommandPaletteProps) {
   return (
     <Modal.Root
       opened={isOpen}
@@ -25,7 +25,7 @@ export function CommandPalette({ isOpen, onClose, frame }: CommandPaletteProps) 
     >
       <Modal.Overlay />
       <Modal.Content aria-label="Go to anything">
-        <Modal.Body>{isOpen && <PaletteContent onClose={onClose} frame={frame} />}</Modal.Body>
+        <Modal.Body>{isOpen && <PaletteContent onClose={onClose} shellActions={shellActions} />}</Modal.Body>
       </Modal.Content>
     </Modal.Root>
   )
@@ -33,8 +33,11 @@ export function CommandPalette({ isOpen, onClose, frame }: CommandPaletteProps) 
 
 const focusNow = (input: HTMLInputElement | null) => input?.focus()
 
-function PaletteContent({ onClose, frame }: Omit<CommandPaletteProps, 'isOpen'>) {
-  const { query, rows, active, command, setQuery, setActive, choose, onKeyDown } = usePalette(frame, onClose)
+function PaletteContent({ onClose, shellActions }: Omit<CommandPaletteProps, 'isOpen'>) {
+  const { query, rows, active, command, setQuery, setActive, choose, onKeyDown } = usePalette(
+    shellActions,
+    onClose,
+  )
   const listId = useId()
   const list = useRef<HTMLDivElement>(null)
   useEffect(() => {
@@ -47,7 +50,8 @@ function PaletteContent({ onClose, frame }: Omit<CommandPaletteProps, 'isOpen'>)
         <input
           className="palette-input"
           data-autofocus
-          // Escape returns from the second step to the list of actions. Otherwise, Mantine closes the dialog.
+          // While the user picks the target of an action, Escape returns to the action list. Without this attribute,
+          // Mantine would close the dialog instead.
           data-mantine-stop-propagation={command !== null}
           ref={focusNow}
           role="combobox"
@@ -78,7 +82,7 @@ function PaletteContent({ onClose, frame }: Omit<CommandPaletteProps, 'isOpen'>)
           <div className="palette-none">
             {query === ''
               ? 'This cluster has nothing to select.'
-              : `Nothing is called “${query}” on the connected clusters.`}
+              : `No results for “${query}” on the connected clusters.`}
           </div>
         )}
       </div>

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Command, PaletteTarget } from '../../navigation/feature.ts'
 import { routes } from '../../navigation/routes.ts'
-import { commandRows, markedParts, type TargetSources, targetRows } from './palette-model.ts'
+import { commandRows, splitAtHighlights, type TargetSources, targetRows } from './palette-model.ts'
 
 const topic = (name: string): PaletteTarget => ({
   id: name,
@@ -33,7 +33,7 @@ describe('targetRows', () => {
     expect(targets('order', { recent: ['order-lines'] })[0]).toBe('order-lines')
   })
 
-  it('returns no rows when nothing matches, or after >', () => {
+  it('returns no rows when nothing matches or the query starts with ">"', () => {
     expect(targets('zzzz')).toEqual([])
     expect(targets('>orders')).toEqual([])
   })
@@ -45,18 +45,18 @@ describe('commandRows', () => {
     expect(actions('night')).toEqual(['Use dark theme'])
   })
 
-  it('lists all commands after >, and none without a query', () => {
+  it('lists all commands for the query ">", and none for an empty query', () => {
     expect(actions('>')).toEqual(['Create topic', 'Use dark theme', 'Kill broker 1'])
     expect(actions('> night')).toEqual(['Use dark theme'])
     expect(actions('')).toEqual([])
   })
 })
 
-describe('markedParts', () => {
-  it('joins neighbouring characters with the same mark', () => {
+describe('splitAtHighlights', () => {
+  it('groups adjacent characters into highlighted and plain parts', () => {
     expect(
-      markedParts('orders', [0, 1, 4]).map(({ part, isMarked }) => (isMarked ? `[${part}]` : part)),
+      splitAtHighlights('orders', [0, 1, 4]).map(({ part, isMarked }) => (isMarked ? `[${part}]` : part)),
     ).toEqual(['[or]', 'de', '[r]', 's'])
-    expect(markedParts('orders', [])).toEqual([{ start: 0, part: 'orders', isMarked: false }])
+    expect(splitAtHighlights('orders', [])).toEqual([{ start: 0, part: 'orders', isMarked: false }])
   })
 })

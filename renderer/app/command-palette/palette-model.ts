@@ -29,7 +29,7 @@ export interface TargetSources {
 const MAX_ROWS = 60
 /** Maximum number of commands below the matching pages and objects. */
 const MAX_COMMANDS = 5
-const MAX_IDLE_RECENT = 8
+const MAX_RECENT_ROWS = 8
 
 /** Added to the score of recent entries. */
 const RECENT_BONUS = 30
@@ -44,7 +44,7 @@ export function targetRows(query: string, sources: TargetSources): readonly Pale
   const text = query.trim()
   if (text === '') {
     const byId = new Map(resources.map((object) => [object.id, object]))
-    const recentObjects = sources.recent.flatMap((id) => byId.get(id) ?? []).slice(0, MAX_IDLE_RECENT)
+    const recentObjects = sources.recent.flatMap((id) => byId.get(id) ?? []).slice(0, MAX_RECENT_ROWS)
     return [...recentObjects, ...pages].slice(0, MAX_ROWS).map((item) => targetRow(item, []))
   }
   const bonus = (item: PaletteTarget) => (recent.has(item.id) ? RECENT_BONUS : 0)
@@ -53,7 +53,7 @@ export function targetRows(query: string, sources: TargetSources): readonly Pale
     .map(({ item, match }) => targetRow(item, match.positions))
 }
 
-/** Returns the commands that match the query. `>` shows only commands. */
+/** Returns the commands that match the query. A query that starts with `>` searches only commands. */
 export function commandRows(query: string, commands: readonly Command[]): readonly PaletteRow[] {
   const isPrefixed = query.startsWith(COMMAND_PREFIX)
   const text = (isPrefixed ? query.slice(COMMAND_PREFIX.length) : query).trim()
@@ -66,7 +66,9 @@ export function commandRows(query: string, commands: readonly Command[]): readon
       if (match === null && !byKeyword) return []
       return [{ command, score: match?.score ?? 0, positions: match?.positions ?? [] }]
     })
-    .sort((left, right) => right.score - left.score || placeOf(left.command) - placeOf(right.command))
+    .sort(
+      (left, right) => right.score - left.score || tieBreakRank(left.command) - tieBreakRank(right.command),
+    )
     .slice(0, isPrefixed ? MAX_ROWS : MAX_COMMANDS)
     .map(({ command, positions }) => ({
       id: command.id,
@@ -79,7 +81,7 @@ export function commandRows(query: string, commands: readonly Command[]): readon
     }))
 }
 
-function placeOf({ isForOneObject }: Command): number {
+function tieBreakRank({ isForOneObject }: Command): number {
   return isForOneObject === true ? 1 : 0
 }
 
@@ -90,8 +92,8 @@ export interface TextPart {
   readonly isMarked: boolean
 }
 
-/** Splits a text into marked and unmarked parts. */
-export function markedParts(text: string, positions: readonly number[]): readonly TextPart[] {
+/** Splits a text into highlighted and plain parts. */
+export function splitAtHighlights(text: string, positions: readonly number[]): readonly TextPart[] {
   const matchPositions = new Set(positions)
   const parts: TextPart[] = []
   for (let start = 0, end = 1; start < text.length; start = end, end += 1) {

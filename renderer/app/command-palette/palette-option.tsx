@@ -1,6 +1,6 @@
 import { cx } from '../../lib/cx.ts'
 import { KeyHint } from '../../ui/key-hint.tsx'
-import { markedParts, type PaletteRow } from './palette-model.ts'
+import { type PaletteRow, splitAtHighlights } from './palette-model.ts'
 
 interface PaletteOptionProps {
   readonly id: string
@@ -45,7 +45,7 @@ function HighlightedText({
   readonly text: string
   readonly positions: readonly number[]
 }) {
-  return markedParts(text, positions).map(({ start, part, isMarked }) =>
+  return splitAtHighlights(text, positions).map(({ start, part, isMarked }) =>
     isMarked ? <b key={start}>{part}</b> : part,
   )
 }

@@ -4,29 +4,29 @@ import { asStringList, readStored, writeStored } from '../../lib/local-store.ts'
 import type { Command, ObjectChoice } from '../../navigation/feature.ts'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { commandRows, type PaletteRow, targetRows } from './palette-model.ts'
-import { type FrameActions, useFrameCommands } from './use-frame-commands.ts'
 import { usePaletteSources } from './use-palette-sources.ts'
+import { type ShellActions, useShellCommands } from './use-shell-commands.ts'
 
 /** Maximum number of recent entries for each connection. */
 const MAX_RECENT = 20
 
 const NO_TARGETS = [] as const
 
-interface OpenCommand {
+interface PendingCommand {
   readonly title: string
   readonly choice: ObjectChoice
 }
 
 /** The query, rows and key handling of the palette. `command` is set while the user selects the target of an action. */
-export function usePalette(frame: FrameActions, onClose: () => void) {
+export function usePalette(shellActions: ShellActions, onClose: () => void) {
   const connectionId = useConnectionId()
   const recentKey = `palette.recent.${connectionId}`
   const [recent] = useState(() => readStored(recentKey, asStringList) ?? [])
   const [query, setQuery] = useState('')
   const [active, setActive] = useState(0)
-  const [command, setCommand] = useState<OpenCommand | null>(null)
+  const [command, setCommand] = useState<PendingCommand | null>(null)
   const { pages, resources, commands } = usePaletteSources()
-  const frameCommands = useFrameCommands(frame)
+  const shellCommands = useShellCommands(shellActions)
   const openPage = useOpenPage()
   const kind = command?.choice.kind
   const candidates = useMemo(
@@ -34,23 +34,23 @@ export function usePalette(frame: FrameActions, onClose: () => void) {
       kind === undefined
         ? { pages, resources, recent }
         : {
-            // The second step lists all objects before the user types.
+            // When the user picks the target of an action, list all candidates, even for an empty query.
             pages: resources.filter((object) => object.kind === kind && object.connectionName === undefined),
             resources: NO_TARGETS,
             recent,
           },
     [kind, pages, resources, recent],
   )
-  // Searching many names takes longer than a frame, so a change of the active row does not search again.
+  // Memoized, so that moving the selection does not repeat the search, which can take longer than a frame.
   const targets = useMemo(() => targetRows(query, candidates), [query, candidates])
   const rows =
-    command === null ? [...targets, ...commandRows(query, [...commands, ...frameCommands])] : targets
+    command === null ? [...targets, ...commandRows(query, [...commands, ...shellCommands])] : targets
 
   const search = (text: string) => {
     setQuery(text)
     setActive(0)
   }
-  const startChoice = (next: OpenCommand | null) => {
+  const startChoice = (next: PendingCommand | null) => {
     setCommand(next)
     search(next === null ? '>' : '')
   }

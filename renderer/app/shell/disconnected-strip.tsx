@@ -1,4 +1,4 @@
-import { useHostLink } from '../../bridge/client-context.tsx'
+import { useBackendConnection } from '../../bridge/client-context.tsx'
 import { Button } from '../../ui/button.tsx'
 
 /** After this many failed attempts, the back end has probably restarted with a new access token. */
@@ -6,9 +6,9 @@ const RESTART_HINT_ATTEMPTS = 4
 
 /** A notice while the back end is not reachable. The pages keep their old data. */
 export function DisconnectedStrip() {
-  const { state, failedAttempts, refusal, retry } = useHostLink()
+  const { state, failedAttempts, authError, retry } = useBackendConnection()
   if (state !== 'lost') return null
-  if (refusal !== null) {
+  if (authError !== null) {
     return (
       <div className="strip strip--bad" role="alert">
         <span className="fill">

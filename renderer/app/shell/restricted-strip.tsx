@@ -5,20 +5,21 @@ import { useConnections } from '../../domain/connection-context.tsx'
 import { useCurrentPage } from '../../navigation/navigation.tsx'
 import { pageRoutes } from '../../navigation/routes.ts'
 
-const SIZES = 'Sizes need the operation Describe on the cluster.'
+const SIZES_NOTICE = 'Sizes need the operation Describe on the cluster.'
 const NOTICES: Readonly<Record<string, string>> = {
-  [pageRoutes.overview.path]: `You see only the topics and groups that your user may describe. ${SIZES}`,
-  [pageRoutes.topics.path]: `You see only the topics that your user may describe. ${SIZES}`,
+  [pageRoutes.overview.path]:
+    `You see only the topics and groups that your user may describe. ${SIZES_NOTICE}`,
+  [pageRoutes.topics.path]: `You see only the topics that your user may describe. ${SIZES_NOTICE}`,
   [pageRoutes.groups.path]:
     'You see only the groups that your user may describe. Listing all groups needs the operation Describe on the cluster.',
-  [pageRoutes.brokers.path]: SIZES,
+  [pageRoutes.brokers.path]: SIZES_NOTICE,
 }
 
 const CHECK_INTERVAL_MS = 5 * 60_000
 
 /**
- * Warns that lists may be incomplete, because brokers silently omit unauthorized resources. Detects a restricted user
- * by whether ACLs can be listed.
+ * Warns that lists may be incomplete, because brokers silently omit unauthorized resources. A user who is not allowed
+ * to list ACLs counts as restricted.
  */
 export function RestrictedStrip() {
   const { current, currentId } = useConnections()

@@ -4,7 +4,7 @@
  */
 import { Outlet } from '@tanstack/react-router'
 import { type CSSProperties, useContext, useEffect, useState } from 'react'
-import { useHostLink } from '../../bridge/client-context.tsx'
+import { useBackendConnection } from '../../bridge/client-context.tsx'
 import { ConnectionsProvider, useConnections } from '../../domain/connection-context.tsx'
 import { connectionColor } from '../../domain/environment.ts'
 import { GuardProvider } from '../../domain/guarded-action.tsx'
@@ -26,7 +26,7 @@ import { slotRefs, useInspector, useIsInspectorBelow } from '../../ui/slots.tsx'
 import { SplitPane } from '../../ui/split-pane.tsx'
 import { OutageContext, StaleContext } from '../../ui/stale-context.ts'
 import { CommandPalette } from '../command-palette/command-palette.tsx'
-import type { FrameActions } from '../command-palette/use-frame-commands.ts'
+import type { ShellActions } from '../command-palette/use-shell-commands.ts'
 import { messagesTab, offsetReset, pageAt, pageNamed } from '../features.ts'
 import { TabStrip } from '../tabs/tab-strip.tsx'
 import { DiagnosisDialog } from './diagnosis-dialog.tsx'
@@ -39,7 +39,7 @@ import { SideNav } from './side-nav.tsx'
 import { StatusBar } from './status-bar.tsx'
 import { TitleBar } from './title-bar.tsx'
 import { useDoubleClickGuard } from './use-double-click-guard.ts'
-import { useFrameKeys } from './use-frame-keys.ts'
+import { useShellKeys } from './use-shell-keys.ts'
 import './shell.css'
 
 /** Storage key of the last used connection. */
@@ -49,8 +49,8 @@ export function Shell() {
   const { params } = useCurrentPage()
   const [lastId, setLastId] = useState(() => readStored(LAST_CONNECTION_KEY, asText) ?? 'local')
   const connectionId = params['connectionId'] ?? lastId
-  // While Loupe itself does not respond, every state is unknown.
-  const isDisconnected = useHostLink().state === 'lost'
+  // While the back end is disconnected, all displayed data may be stale.
+  const isDisconnected = useBackendConnection().state === 'lost'
   loadTabs(connectionId, (name) => pageNamed(name) !== undefined)
   useEffect(() => {
     setLastId(connectionId)
@@ -64,7 +64,7 @@ export function Shell() {
             <JobsProvider>
               <PlanProvider>
                 <StaleContext value={isDisconnected}>
-                  <Frame />
+                  <ShellLayout />
                 </StaleContext>
               </PlanProvider>
             </JobsProvider>
@@ -77,27 +77,27 @@ export function Shell() {
 
 type Overlay = 'palette' | 'help' | 'diagnosis' | null
 
-function Frame() {
+function ShellLayout() {
   const { current } = useConnections()
   const { pathPattern } = useCurrentPage()
   const [overlay, setOverlay] = useState<Overlay>(null)
   const [isNavFolded, setIsNavFolded] = useState(() => readStored('nav.folded', asBoolean) ?? false)
   const inspector = useInspector()
   const isWide = !useIsInspectorBelow()
-  const plan = usePlan()
-  const isPlanVisible = useIsChangesPanelVisible()
-  const foldNav = () => {
+  const stagedChanges = usePlan()
+  const isChangesPanelVisible = useIsChangesPanelVisible()
+  const toggleSideBar = () => {
     setIsNavFolded(!isNavFolded)
     writeStored('nav.folded', !isNavFolded)
   }
-  const frame: FrameActions = {
+  const shellActions: ShellActions = {
     openHelp: () => setOverlay('help'),
-    foldNav,
+    toggleSideBar,
     toggleInspector: inspector.toggle,
-    togglePlan: () => plan.setOpen(!plan.isOpen),
+    toggleChangesPanel: () => stagedChanges.setOpen(!stagedChanges.isOpen),
   }
-  useFrameKeys({
-    ...frame,
+  useShellKeys({
+    ...shellActions,
     openPalette: () => setOverlay('palette'),
     closeInspector: () => {
       const isCovered = document.querySelector('[role="dialog"], [role="menu"]') !== null
@@ -108,7 +108,7 @@ function Frame() {
   useFocusAfterPageChange()
   useDoubleClickGuard()
   const isProduction = current?.environment === 'production'
-  useFrameColor(isProduction ? connectionColor(current) : null)
+  useProductionColor(isProduction ? connectionColor(current) : null)
   const outage = useOutage()
   const isConnectionPage = pageAt(pathPattern) !== undefined && pathPattern.startsWith('/c/')
   const isDisconnected = useContext(StaleContext)
@@ -119,13 +119,13 @@ function Frame() {
       className="shell"
       data-production={isProduction}
       data-nav={isNavFolded ? 'folded' : 'open'}
-      style={frameStyle(connectionColor(current))}
+      style={connectionColorStyle(connectionColor(current))}
     >
       <a className="skip-link" href="#main" onClick={skipToMain}>
         Skip to content
       </a>
       <TitleBar onOpenPalette={() => setOverlay('palette')} onOpenHelp={() => setOverlay('help')} />
-      <SideNav isFolded={isNavFolded} onFold={foldNav} />
+      <SideNav isFolded={isNavFolded} onFold={toggleSideBar} />
       <div className="shell-center">
         <DisconnectedStrip />
         {shownOutage !== null && (
@@ -162,11 +162,15 @@ function Frame() {
               side={inspector.isOpen && inspector.isUsed ? <InspectorPanel /> : null}
             />
           }
-          side={isPlanVisible ? <ChangesPanel /> : null}
+          side={isChangesPanelVisible ? <ChangesPanel /> : null}
         />
       </div>
       <StatusBar scopeRef={slotRefs.status} />
-      <CommandPalette isOpen={overlay === 'palette'} onClose={() => setOverlay(null)} frame={frame} />
+      <CommandPalette
+        isOpen={overlay === 'palette'}
+        onClose={() => setOverlay(null)}
+        shellActions={shellActions}
+      />
       <ShortcutHelp isOpen={overlay === 'help'} onClose={() => setOverlay(null)} />
       {/* The dialog stays open when the cluster responds again. */}
       {overlay === 'diagnosis' && <DiagnosisDialog onClose={() => setOverlay(null)} />}
@@ -177,7 +181,7 @@ function Frame() {
 }
 
 /**
- * After a page change without a focused element, moves the focus to the table of the new page, or to the page itself.
+ * If nothing has focus after navigation, focuses the new page's table, or the page itself.
  */
 function useFocusAfterPageChange(): void {
   const { path } = useCurrentPage()
@@ -193,8 +197,11 @@ function useFocusAfterPageChange(): void {
   }, [path])
 }
 
-/** Sets the colour of production connections on the document, because dialogs are outside of the shell element. */
-function useFrameColor(color: string | null): void {
+/**
+ * Sets a production connection's colour on the document root, so that dialogs, which render outside the shell, inherit
+ * it.
+ */
+function useProductionColor(color: string | null): void {
   useEffect(() => {
     const { style } = document.documentElement
     if (color === null) style.removeProperty('--frame-color')
@@ -207,7 +214,7 @@ function useFrameColor(color: string | null): void {
   }, [color])
 }
 
-function frameStyle(color: string): CSSProperties {
+function connectionColorStyle(color: string): CSSProperties {
   return { '--connection-color': color } as CSSProperties
 }
 

@@ -1,6 +1,6 @@
 import { brokerCountText } from '../../domain/broker-count.ts'
 import { useConnection } from '../../domain/connection-context.tsx'
-import { connectionMark, GUARD_EXPLANATIONS, GUARD_LABELS } from '../../domain/environment.ts'
+import { connectionIndicator, GUARD_EXPLANATIONS, GUARD_LABELS } from '../../domain/environment.ts'
 import { useBrokerCount } from '../../domain/use-cluster-summary.ts'
 import { StateDot } from '../../ui/badge.tsx'
 
@@ -8,7 +8,7 @@ import { StateDot } from '../../ui/badge.tsx'
 export function StatusBar({ scopeRef }: { readonly scopeRef: (element: HTMLElement | null) => void }) {
   const { state, profile, guard } = useConnection()
   const brokers = useBrokerCount()
-  const mark = connectionMark(state)
+  const indicator = connectionIndicator(state)
   return (
     <footer className="status-bar">
       <div className="status-scope" ref={scopeRef} />
@@ -18,7 +18,7 @@ export function StatusBar({ scopeRef }: { readonly scopeRef: (element: HTMLEleme
           {brokers.count > 0 && <span>{brokerCountText(brokers.upCount, brokers.count)}</span>}
           <span title={GUARD_EXPLANATIONS[guard]}>Changes: {GUARD_LABELS[guard].toLowerCase()}</span>
           <span title={state?.error ?? undefined}>
-            <StateDot tone={mark.tone} label={mark.label} />
+            <StateDot tone={indicator.tone} label={indicator.label} />
           </span>
         </>
       )}

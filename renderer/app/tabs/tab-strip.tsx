@@ -14,15 +14,15 @@ import { pageAt, pageNamed } from '../features.ts'
 import './tab-strip.css'
 
 /**
- * The tabs of the open pages. A tab with an italic name is a preview: the next opened object replaces it. A double
- * click on its name keeps the tab.
+ * The tabs of the open pages. A tab with an italic name is a preview: opening another resource, such as a topic,
+ * replaces it. Double-clicking its name makes the tab permanent.
  */
 export function TabStrip() {
   const { tabs, activePath, connectionId } = useStore(tabStore)
   const [menu, setMenu] = useState<{ at: { x: number; y: number }; tab: OpenTab } | null>(null)
   const router = useRouter()
   const openPage = useOpenPage()
-  useVisits()
+  useTrackVisitedPages()
   const show = (tab: OpenTab) => router.history.push(tab.href)
   const closeAndShowNext = (tab: OpenTab) => {
     const next = closeOpenTab(tab.path)
@@ -101,7 +101,7 @@ function Tab({ tab, isActive, onShow, onClose, onMenu }: TabProps) {
 }
 
 /** Adds each visited page to the tabs. */
-function useVisits(): void {
+function useTrackVisitedPages(): void {
   const { pathPattern, params, href, path, isSettled } = useCurrentPage()
   useEffect(() => {
     const page = pageAt(pathPattern)

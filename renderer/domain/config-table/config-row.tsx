@@ -33,7 +33,7 @@ export function ConfigRow({ config, onChange, onStage }: ConfigRowProps) {
   const canEdit = onChange !== undefined && !config.isReadOnly
   const [sourceLabel, sourceTone] = SOURCES[config.source]
   const isOverridden = config.source === 'topic' || config.source === 'broker' || config.source === 'group'
-  const stop = () => {
+  const stopEditing = () => {
     setEditing(null)
     requestAnimationFrame(() => button.current?.focus())
   }
@@ -42,7 +42,7 @@ export function ConfigRow({ config, onChange, onStage }: ConfigRowProps) {
     setEditing((current) => ({ draft: current?.draft ?? '', isBusy: true, problem: null }))
     try {
       await send(config.name, value)
-      stop()
+      stopEditing()
     } catch (error) {
       setEditing((current) => ({ draft: current?.draft ?? '', isBusy: false, problem: errorMessage(error) }))
     }
@@ -72,7 +72,7 @@ export function ConfigRow({ config, onChange, onStage }: ConfigRowProps) {
             onStage={
               onStage === undefined ? null : () => void apply(rawValue(config.name, editing.draft), onStage)
             }
-            onCancel={stop}
+            onCancel={stopEditing}
           />
         )}
       </td>

@@ -47,7 +47,7 @@ describe('rawValue', () => {
 })
 
 describe('typedValueHint', () => {
-  it('shows the exact value of a typed unit, and the unit of a typed number', () => {
+  it('converts input with a unit to the raw value, and a raw number to readable units', () => {
     expect(typedValueHint('retention.ms', '2 d')).toBe('= 172800000 ms')
     expect(typedValueHint('segment.bytes', '1 GiB')).toBe('= 1073741824 B')
     expect(typedValueHint('retention.ms', 'forever')).toBe('= -1')

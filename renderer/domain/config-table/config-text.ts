@@ -3,12 +3,17 @@ import { formatBytes, parseBytes } from '../../lib/format-bytes.ts'
 import { formatDuration, parseDuration } from '../../lib/format-duration.ts'
 
 /**
- * Java's `Long.MAX_VALUE`. Configs such as `flush.ms` use it for "never". This is text, because a JavaScript number
- * cannot represent it.
+ * Java's `Long.MAX_VALUE`. Configs such as `flush.ms` use it for "never". It is a string because a JavaScript number
+ * cannot represent it exactly.
  */
 const LONG_MAX = '9223372036854775807'
 
-const UNLIMITED = new Set(['retention.ms', 'retention.bytes', 'log.retention.ms', 'log.retention.bytes'])
+const CONFIGS_ALLOWING_UNLIMITED = new Set([
+  'retention.ms',
+  'retention.bytes',
+  'log.retention.ms',
+  'log.retention.bytes',
+])
 
 /** The unit of a config's value: a duration in units of `ms` milliseconds, or bytes. */
 type ConfigUnit = { readonly ms: number; readonly symbol: string } | 'bytes'
@@ -30,7 +35,7 @@ function unitOf(name: string): ConfigUnit | null {
 export function humanValue(name: string, value: string | null): string | null {
   if (value === null) return null
   if (value === LONG_MAX) return 'never'
-  if (value === '-1') return UNLIMITED.has(name) ? 'no limit' : null
+  if (value === '-1') return CONFIGS_ALLOWING_UNLIMITED.has(name) ? 'no limit' : null
   if (!/^\d+$/.test(value) || value === '0') return null
   const number = Number(value)
   const unit = unitOf(name)
@@ -40,19 +45,22 @@ export function humanValue(name: string, value: string | null): string | null {
 }
 
 /**
- * Returns the value that Kafka expects for a typed text: `172800000` for `2 d`, and `-1` for `no limit`. Other input is
+ * Converts user input to the value that Kafka expects: `172800000` for `2 d`, and `-1` for `no limit`. Other input is
  * only trimmed; the broker validates it.
  */
 export function rawValue(name: string, text: string): string {
   const typed = text.trim()
-  if (UNLIMITED.has(name) && /^(no limit|unlimited|forever)$/i.test(typed)) return '-1'
+  if (CONFIGS_ALLOWING_UNLIMITED.has(name) && /^(no limit|unlimited|forever)$/i.test(typed)) return '-1'
   const unit = unitOf(name)
   if (unit === null || /^-?\d*$/.test(typed)) return typed
   const amount = unit === 'bytes' ? parseBytes(typed) : (parseDuration(typed) ?? Number.NaN) / unit.ms
   return amount !== null && Number.isSafeInteger(amount) ? String(amount) : typed
 }
 
-/** Describes a typed value: the exact value of `2 d`, or `2 d` for `172800000`. Null if there is nothing to add. */
+/**
+ * Returns the hint below the input: `= 172800000 ms` for `2 d`, and `2 d` for `172800000`. Null if no conversion
+ * applies.
+ */
 export function typedValueHint(name: string, text: string): string | null {
   const value = rawValue(name, text)
   if (value === text.trim()) return humanValue(name, value)

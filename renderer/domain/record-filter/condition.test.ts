@@ -3,7 +3,7 @@ import { type Condition, conditionText, filterOf, parseCondition, textCondition 
 
 const field = (...path: string[]) => ({ type: 'field', path }) as const
 
-describe('a typed condition', () => {
+describe('a condition entered as text', () => {
   it.each([
     ['totalCents >= 10000', { target: field('totalCents'), operator: 'atLeast', value: '10000' }],
     ['totalCents≥10000', { target: field('totalCents'), operator: 'atLeast', value: '10000' }],

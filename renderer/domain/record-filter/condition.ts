@@ -1,8 +1,10 @@
 /**
- * A condition of the filter field: how it is typed, how its chip shows it, and its filter for the service.
+ * Parses and formats the conditions of the filter field, and converts them to record filters for the back end.
+ * Examples:
  *
- * `totalCents >= 100`, `header source != test`, `key = c-1`, `voucher exists`, `note ~ ^A`. A condition without a
- * subject searches the text of key, value and headers: `staff-40`, `!= staff-40`, `~ staff-\d+`.
+ * `totalCents >= 100`, `header source != test`, `key = c-1`, `voucher exists`, `note ~ ^A`. The left-hand side is
+ * called the subject. A condition without a subject searches the text of key, value and headers: `staff-40`, `!=
+ * staff-40`, `~ staff-\d+`.
  */
 import { z } from 'zod'
 import { FilterOperator, FilterTarget, type RecordFilter } from '#contract/messages'
@@ -12,19 +14,19 @@ import { parseTime } from '../parse-time.ts'
 export const Condition = z.object({
   target: FilterTarget,
   operator: FilterOperator,
-  /** The typed value. A time such as `2 h ago` is converted when the scan starts. */
+  /** The value as the user entered it. A time such as `2 h ago` is converted when the scan starts. */
   value: z.string().max(10_000),
   isNegated: z.boolean(),
 })
 export type Condition = z.infer<typeof Condition>
 
-type Test = Pick<Condition, 'operator' | 'isNegated'>
+type Comparison = Pick<Condition, 'operator' | 'isNegated'>
 
 /**
- * The symbols of each comparison. The first symbol is shown, and all symbols can be typed. Longer symbols are first, so
- * that `!=` is not parsed as `=`.
+ * The symbols of each comparison. The user can type any of the forms; the UI displays the first. Longer symbols come
+ * first, so that `!=` is not parsed as `=`.
  */
-const SYMBOLS: readonly { readonly forms: readonly string[]; readonly test: Test }[] = [
+const SYMBOLS: readonly { readonly forms: readonly string[]; readonly test: Comparison }[] = [
   { forms: ['≠', '!='], test: { operator: 'equals', isNegated: true } },
   { forms: ['≥', '>='], test: { operator: 'atLeast', isNegated: false } },
   { forms: ['≤', '<='], test: { operator: 'atMost', isNegated: false } },
@@ -36,13 +38,13 @@ const SYMBOLS: readonly { readonly forms: readonly string[]; readonly test: Test
 ]
 
 /** The comparisons that are written as words. Only `contains` has a value. */
-const WORDS: Readonly<Record<string, Test>> = {
+const WORDS: Readonly<Record<string, Comparison>> = {
   exists: { operator: 'exists', isNegated: false },
   missing: { operator: 'exists', isNegated: true },
   contains: { operator: 'contains', isNegated: false },
 }
 
-/** Names that are not JSON fields. `value.key` is the field `key`. */
+/** Names that refer to parts of the record. To address a JSON field with such a name, write `value.key`. */
 const RESERVED = new Set(['key', 'value', 'partition', 'offset', 'time', 'header'])
 
 const SUBJECT = String.raw`(?:header\s+)?(?:"(?:[^"\\]|\\.)*"|[^\s"=!<>~≠≥≤:{}]+)+`
@@ -50,8 +52,8 @@ const COMPARISON = new RegExp(String.raw`^(${SUBJECT})\s*(!=|≠|>=|≥|<=|≤|!
 const WORD_COMPARISON = new RegExp(String.raw`^(${SUBJECT})\s+(exists|missing|contains)(?:\s+([^]*))?$`)
 const TEXT_COMPARISON = /^(!=|≠|!~|~)\s*([^]+)$/
 
-/** A typed condition. Its value may be missing. */
-export interface ConditionDraft extends Test {
+/** A condition that the user is still typing. Its value may be empty. */
+export interface ConditionDraft extends Comparison {
   readonly target: FilterTarget
   readonly value: string
 }
@@ -71,11 +73,11 @@ export function parseCondition(text: string): ConditionDraft | null {
     const target = parseSubject(subject)
     return target === null ? null : { target, ...testOf(symbol), value: unquote(value) }
   }
-  const [, textSymbol, sought = ''] = TEXT_COMPARISON.exec(trimmed) ?? []
+  const [, textSymbol, searchTerm = ''] = TEXT_COMPARISON.exec(trimmed) ?? []
   if (textSymbol === undefined) return null
   const test = testOf(textSymbol)
   const operator = test.operator === 'equals' ? 'contains' : test.operator
-  return { target: { type: 'any' }, operator, isNegated: test.isNegated, value: unquote(sought) }
+  return { target: { type: 'any' }, operator, isNegated: test.isNegated, value: unquote(searchTerm) }
 }
 
 export function isComplete({ operator, value }: ConditionDraft): boolean {
@@ -131,12 +133,12 @@ export function conditionText(condition: Condition): string {
   return isText && parseCondition(text) !== null ? `"${text}"` : text
 }
 
-/** Returns the filter of a condition, or a description of the problem. */
+/** Converts a condition to a record filter. Returns an error message if the condition is invalid. */
 export function filterOf(
   { target, operator, value, isNegated }: Condition,
   context: { readonly isCaseSensitive: boolean; readonly timeZone: TimeZone; readonly nowMs: number },
 ): RecordFilter | string {
-  // The case of keys is significant: `a` and `A` are different keys, and can be in different partitions.
+  // Key equality is always case-sensitive: `a` and `A` are different keys, and can be in different partitions.
   const isKey = target.type === 'key' && operator === 'equals'
   const filter = { target, operator, value, isNegated, isCaseSensitive: isKey || context.isCaseSensitive }
   if (target.type === 'time' && operator !== 'exists') {
@@ -199,10 +201,10 @@ function unquote(text: string): string {
   }
 }
 
-function testOf(symbol: string): Test {
+function testOf(symbol: string): Comparison {
   return SYMBOLS.find(({ forms }) => forms.includes(symbol))?.test ?? { operator: 'equals', isNegated: false }
 }
 
-function isSame(left: Test, right: Test): boolean {
+function isSame(left: Comparison, right: Comparison): boolean {
   return left.operator === right.operator && left.isNegated === right.isNegated
 }

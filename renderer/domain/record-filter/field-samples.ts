@@ -49,14 +49,14 @@ export function sampleFields(rows: readonly RecordPreview[]): Samples {
   return { recordCount: records.length, fields: found.sort((left, right) => right.count - left.count) }
 }
 
-interface Place {
+interface JsonLocation {
   readonly text: string
   readonly span: JsonSpan
   readonly path: readonly string[]
 }
 
 /** Ignores the elements of arrays, because a condition can compare only one element, by its index. */
-function collect(fields: Map<string, FieldCounts>, { text, span, path }: Place): void {
+function collect(fields: Map<string, FieldCounts>, { text, span, path }: JsonLocation): void {
   if (span.type !== 'object') return
   for (const child of jsonChildren(text, span, MAX_FIELDS).children) {
     const childPath = [...path, child.name]

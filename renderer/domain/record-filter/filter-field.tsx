@@ -35,16 +35,16 @@ const parseCode = (stored: unknown) => (typeof stored === 'string' ? stored : nu
 
 export function FilterField(props: FilterFieldProps) {
   const { conditions, isCaseSensitive, predicate, problem, onChange, onFocusRows } = props
-  /** The typed JavaScript condition. Null while its input is closed. It is kept after a reload. */
+  /** The draft of the JavaScript condition, which survives a reload. Null while its editor is closed. */
   const [code, setCode] = usePageState<string | null>('filter.code', null, parseCode)
-  const isCode = code !== null
+  const isEditingCode = code !== null
   const [isFocused, setFocused] = useState(false)
   const id = useId()
   const input = useFilterInput({
     conditions,
     predicate,
     getSamples: props.getSamples,
-    hasNewest: props.texts.newest !== null,
+    offersNewestSearch: props.texts.newest !== null,
     onChange,
     onFocusRows,
   })
@@ -52,7 +52,7 @@ export function FilterField(props: FilterFieldProps) {
     flushSync(() => setCode(null))
     input.input.current?.focus()
   }
-  const isOpen = isFocused && !isCode && input.suggestions.length > 0
+  const isOpen = isFocused && !isEditingCode && input.suggestions.length > 0
   return (
     <div
       className={cx('filter-field', problem !== null && 'filter-field--problem')}
@@ -63,7 +63,7 @@ export function FilterField(props: FilterFieldProps) {
       }}
     >
       <Search size={14} aria-hidden="true" />
-      {isCode ? (
+      {isEditingCode ? (
         <PredicateInput
           value={code}
           onChange={setCode}
@@ -79,7 +79,7 @@ export function FilterField(props: FilterFieldProps) {
             <Chip
               key={conditionText(condition)}
               condition={condition}
-              isEdited={index === input.edited}
+              isEdited={index === input.editingIndex}
               onEdit={() => input.edit(index)}
               onRemove={() => input.remove(index)}
             />
@@ -109,8 +109,8 @@ export function FilterField(props: FilterFieldProps) {
       </Toggle>
       <Toggle
         label="JavaScript condition"
-        isPressed={isCode}
-        onClick={() => setCode(isCode ? null : predicate)}
+        isPressed={isEditingCode}
+        onClick={() => setCode(isEditingCode ? null : predicate)}
       >
         {'{ }'}
       </Toggle>

@@ -7,11 +7,11 @@ import { comparisonText, subjectText } from './condition.ts'
 import type { Suggestion } from './suggestions.ts'
 import type { FilterInput } from './use-filter-input.ts'
 
-/** Describes the searches that the field offers for a condition. */
+/** Labels of the search options that the filter field offers. */
 export interface SearchTexts {
-  /** The search of the newest records. Null if the field offers only one search. */
+  /** Label of the option that searches only the newest records. Null if that option is not offered. */
   readonly newest: string | null
-  /** The search of the whole range, and its estimated cost. */
+  /** Label of the option that searches the whole range, and its estimated cost. */
   readonly all: string
   readonly allCost: string
 }
@@ -38,7 +38,7 @@ export function SuggestionList({ id, input, texts }: SuggestionListProps) {
       role="listbox"
       aria-label="Suggestions"
       className="suggestions"
-      // The list closes when the field loses the focus.
+      // Keep the focus in the field, because losing it would close the list.
       onMouseDown={(event) => event.preventDefault()}
     >
       {groups.map(({ title, suggestions: members }) => (

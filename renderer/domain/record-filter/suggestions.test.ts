@@ -35,7 +35,7 @@ describe('suggestions', () => {
   })
 
   it('contain only one search if the field offers only one scope', () => {
-    const [search] = suggest('currency = SEK', samples, { hasNewest: false })
+    const [search] = suggest('currency = SEK', samples, { offersNewestSearch: false })
     expect(search?.suggestions).toMatchObject([{ scope: 'all' }])
   })
 

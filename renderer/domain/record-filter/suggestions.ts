@@ -16,7 +16,7 @@ export type SearchScope = 'newest' | 'all'
 export type Suggestion =
   /** Adds a condition and starts the search. */
   | { readonly type: 'search'; readonly condition: Condition; readonly scope: SearchScope }
-  /** The share of the sampled records that have this value. */
+  /** Suggests a field value. `share` is the fraction of the sampled records that have it. */
   | { readonly type: 'value'; readonly condition: Condition; readonly share: number }
   /** Completes the text. The user then enters a value. */
   | { readonly type: 'complete'; readonly label: string; readonly text: string }
@@ -38,13 +38,13 @@ const RECORD_SUBJECTS = ['key', 'value', 'header', 'partition', 'offset', 'time'
 export function suggest(
   text: string,
   samples: Samples,
-  { hasNewest = true }: { readonly hasNewest?: boolean } = {},
+  { offersNewestSearch = true }: { readonly offersNewestSearch?: boolean } = {},
 ): readonly SuggestionGroup[] {
   const typed = text.trim()
   if (typed === '') return []
   const draft = parseCondition(typed)
-  const scopes: readonly SearchScope[] = hasNewest ? ['newest', 'all'] : ['all']
-  const groups = [...searches(typed, draft, scopes), ...fieldGroups(typed, draft, samples)]
+  const scopes: readonly SearchScope[] = offersNewestSearch ? ['newest', 'all'] : ['all']
+  const groups = [...searchGroups(typed, draft, scopes), ...fieldGroups(typed, draft, samples)]
   return groups.filter(({ suggestions }) => suggestions.length > 0)
 }
 
@@ -54,7 +54,7 @@ function searchedText(typed: string): string {
   return inner !== undefined && parseCondition(inner) !== null ? inner : typed
 }
 
-function searches(
+function searchGroups(
   typed: string,
   draft: ConditionDraft | null,
   scopes: readonly SearchScope[],

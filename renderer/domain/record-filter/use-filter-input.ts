@@ -1,5 +1,5 @@
 /**
- * The state and the key handling of the filter field: the typed text, the chip that is edited, and the chosen
+ * The state and the key handling of the filter field: the typed text, the chip that is being edited, and the chosen
  * suggestion.
  */
 import { type KeyboardEvent, useEffect, useMemo, useRef, useState } from 'react'
@@ -11,10 +11,10 @@ import { type SearchScope, type Suggestion, type SuggestionGroup, suggest } from
 
 export interface FilterInputOptions {
   readonly conditions: readonly Condition[]
-  /** Called while the user types, until it returns samples. */
+  /** Returns sample fields and values for suggestions. Called again while the result is empty. */
   readonly getSamples: () => Samples
   /** Offers a search of the newest records, besides the search of the whole range. */
-  readonly hasNewest: boolean
+  readonly offersNewestSearch: boolean
   readonly predicate: string
   readonly onChange: (change: {
     readonly conditions?: readonly Condition[]
@@ -28,8 +28,8 @@ export interface FilterInputOptions {
 export interface FilterInput {
   readonly text: string
   readonly setText: (text: string) => void
-  /** Index of the condition whose text is in the input. */
-  readonly edited: number | null
+  /** Index of the condition that is being edited, or null. */
+  readonly editingIndex: number | null
   readonly edit: (index: number) => void
   readonly remove: (index: number) => void
   readonly groups: readonly SuggestionGroup[]
@@ -40,11 +40,11 @@ export interface FilterInput {
   readonly input: React.RefObject<HTMLInputElement | null>
 }
 
-/** The text in the input, and the index of the condition that it replaces. They are kept after a reload. */
-const InputState = z.object({ text: z.string(), edited: z.number().nullable() })
+/** The text in the input, and the index of the condition that it replaces. Both survive a reload. */
+const InputState = z.object({ text: z.string(), editingIndex: z.number().nullable() })
 type InputState = z.infer<typeof InputState>
 
-const NOTHING_TYPED: InputState = { text: '', edited: null }
+const NOTHING_TYPED: InputState = { text: '', editingIndex: null }
 
 const parseInputState = (stored: unknown) => InputState.safeParse(stored).data ?? null
 
@@ -52,15 +52,18 @@ export function useFilterInput({
   conditions,
   predicate,
   getSamples,
-  hasNewest,
+  offersNewestSearch,
   onChange,
   onFocusRows,
 }: FilterInputOptions): FilterInput {
   const input = useRef<HTMLInputElement>(null)
-  const [{ text, edited }, setTyped] = usePageState('filter.typed', NOTHING_TYPED, parseInputState)
+  const [{ text, editingIndex }, setTyped] = usePageState('filter.typed', NOTHING_TYPED, parseInputState)
   const [activeIndex, setActiveIndex] = useState(0)
   const [samples, setSamples] = useState(NO_SAMPLES)
-  const groups = useMemo(() => suggest(text, samples, { hasNewest }), [text, samples, hasNewest])
+  const groups = useMemo(
+    () => suggest(text, samples, { offersNewestSearch }),
+    [text, samples, offersNewestSearch],
+  )
   const suggestions = groups.flatMap((group) => group.suggestions)
 
   const isTyping = text !== ''
@@ -70,23 +73,23 @@ export function useFilterInput({
   }, [isTyping, getSamples])
 
   const setText = (next: string) => {
-    setTyped({ text: next, edited: next === '' ? null : edited })
+    setTyped({ text: next, editingIndex: next === '' ? null : editingIndex })
     setActiveIndex(0)
   }
-  const put = (condition: Condition, scope?: SearchScope) => {
-    const others = conditions.filter((_, index) => index !== edited)
-    const place = edited ?? others.length
-    const isKnown = others.some((one) => conditionText(one) === conditionText(condition))
-    const next = isKnown ? others : others.toSpliced(place, 0, condition)
+  const saveCondition = (condition: Condition, scope?: SearchScope) => {
+    const otherConditions = conditions.filter((_, index) => index !== editingIndex)
+    const insertIndex = editingIndex ?? otherConditions.length
+    const isDuplicate = otherConditions.some((one) => conditionText(one) === conditionText(condition))
+    const next = isDuplicate ? otherConditions : otherConditions.toSpliced(insertIndex, 0, condition)
     onChange({ conditions: next, ...(scope === undefined ? {} : { scope }) })
     setText('')
   }
   const accept = (suggestion: Suggestion) => {
-    if (suggestion.type === 'search') put(suggestion.condition, suggestion.scope)
-    else if (suggestion.type === 'value') put(suggestion.condition)
+    if (suggestion.type === 'search') saveCondition(suggestion.condition, suggestion.scope)
+    else if (suggestion.type === 'value') saveCondition(suggestion.condition)
     else {
       const draft = parseCondition(suggestion.text)
-      if (draft !== null && isComplete(draft)) put(draft)
+      if (draft !== null && isComplete(draft)) saveCondition(draft)
       else setText(suggestion.text)
     }
     input.current?.focus()
@@ -98,7 +101,7 @@ export function useFilterInput({
   const edit = (index: number) => {
     const condition = conditions[index]
     if (condition === undefined) return
-    setTyped({ text: conditionText(condition), edited: index })
+    setTyped({ text: conditionText(condition), editingIndex: index })
     setActiveIndex(0)
     input.current?.focus()
   }
@@ -115,7 +118,19 @@ export function useFilterInput({
     },
     onFocusRows,
   })
-  return { text, setText, edited, edit, remove, groups, suggestions, activeIndex, accept, onKeyDown, input }
+  return {
+    text,
+    setText,
+    editingIndex,
+    edit,
+    remove,
+    groups,
+    suggestions,
+    activeIndex,
+    accept,
+    onKeyDown,
+    input,
+  }
 }
 
 interface KeyActions {

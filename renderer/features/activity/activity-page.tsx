@@ -24,7 +24,7 @@ import { JobRows } from './job-rows.tsx'
 import './activity.css'
 
 const DAY_MS = 86_400_000
-/** Each search reads the log, so it waits for a pause in typing. */
+/** Debounce delay, because each search reads the whole activity log. */
 const SEARCH_DELAY_MS = 150
 
 const PERIODS = [
@@ -38,7 +38,7 @@ type Period = (typeof PERIODS)[number]['value']
 
 const ALL_CONNECTIONS = 'all'
 
-const asShow = (value: unknown) => ActivityFilter.shape.show.safeParse(value).data ?? null
+const parseEntryKind = (value: unknown) => ActivityFilter.shape.show.safeParse(value).data ?? null
 const asPeriod = (value: unknown) => PERIODS.find((period) => period.value === value)?.value ?? null
 
 /** Running jobs, and below them the log of all changes and ended jobs. */
@@ -46,14 +46,14 @@ export function ActivityPage() {
   const { profiles } = useConnections()
   const { timeZone } = useSettings().settings
   const [search, setSearch] = usePageState('search', '', asText)
-  const [show, setShow] = usePageState<ActivityFilter['show']>('show', 'all', asShow)
+  const [show, setShow] = usePageState<ActivityFilter['show']>('show', 'all', parseEntryKind)
   const [connection, setConnection] = usePageState('connection', ALL_CONNECTIONS, asText)
   const [period, setPeriod] = usePageState<Period>('period', '7', asPeriod)
   const [activeId, setActiveId] = useState<number | null>(null)
   const table = useRef<DataTableHandle>(null)
   const connectionId = profiles.find(({ id }) => id === connection)?.id ?? null
-  const [searched] = useDebouncedValue(search, SEARCH_DELAY_MS)
-  const log = useActivity({ search: searched, show, connectionId, period })
+  const [debouncedSearch] = useDebouncedValue(search, SEARCH_DELAY_MS)
+  const log = useActivity({ search: debouncedSearch, show, connectionId, period })
   const entries = log.latest?.entries ?? []
   const failedCount = log.latest?.failedCount ?? 0
   const active = entries.find(({ id }) => id === activeId)

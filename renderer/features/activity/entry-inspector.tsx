@@ -17,7 +17,7 @@ export interface EntryInspectorProps {
   readonly onShow: (id: number) => (() => void) | null
 }
 
-/** The exact values and the command of one entry, and Undo where Kafka allows it. */
+/** Shows an entry's exact values and equivalent CLI command, and an Undo button if the change is reversible. */
 export function EntryInspector({ entry, onShow }: EntryInspectorProps) {
   const { current, profiles } = useConnections()
   const undo = useUndo()
@@ -40,8 +40,10 @@ export function EntryInspector({ entry, onShow }: EntryInspectorProps) {
             ['Connection', connection],
             ...(entry.before === null
               ? []
-              : [['Before', <Exact key="before" text={entry.before} />] as const]),
-            ...(entry.after === null ? [] : [['After', <Exact key="after" text={entry.after} />] as const]),
+              : [['Before', <ExactValue key="before" text={entry.before} />] as const]),
+            ...(entry.after === null
+              ? []
+              : [['After', <ExactValue key="after" text={entry.after} />] as const]),
             ['Result', error ?? (undoneBy === null ? 'Done' : 'Undone')],
             ...(undoneBy === null
               ? []
@@ -78,7 +80,7 @@ export function EntryInspector({ entry, onShow }: EntryInspectorProps) {
 }
 
 /** The exact value, and the value in readable units. */
-function Exact({ text }: { readonly text: string }) {
+function ExactValue({ text }: { readonly text: string }) {
   const { property, after } = propertyValues({ before: null, after: text })
   const human = property === null ? null : humanValue(property, after)
   return (

@@ -8,7 +8,7 @@ import { IconButton } from '../../ui/button.tsx'
 import { Tooltip } from '../../ui/tooltip.tsx'
 
 const RADIUS = 5.5
-const LENGTH = 2 * Math.PI * RADIUS
+const CIRCUMFERENCE = 2 * Math.PI * RADIUS
 
 /** Opens the activity page. Shows the number of running jobs and their progress. */
 export function JobsButton() {
@@ -38,7 +38,7 @@ export function JobsButton() {
             cy="7"
             r={RADIUS}
             className="jobs-ring jobs-ring--done"
-            strokeDasharray={`${ratio * LENGTH} ${LENGTH}`}
+            strokeDasharray={`${ratio * CIRCUMFERENCE} ${CIRCUMFERENCE}`}
             transform="rotate(-90 7 7)"
           />
         </svg>

@@ -9,7 +9,7 @@ export interface PropertyValues {
   readonly after: string | null
 }
 
-/** Splits the values of an entry, such as `retention.ms=60000`. */
+/** Splits before and after values of the form `retention.ms=60000` into the property name and the two values. */
 export function propertyValues({ before, after }: Pick<ActivityEntry, 'before' | 'after'>): PropertyValues {
   const left = before === null ? null : PROPERTY.exec(before)
   const right = after === null ? null : PROPERTY.exec(after)

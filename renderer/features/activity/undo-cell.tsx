@@ -5,7 +5,10 @@ import { errorMessage } from '../../domain/describe-error.tsx'
 import { useUndo } from '../../domain/use-undo.ts'
 import { Button } from '../../ui/button.tsx'
 
-/** Undo in a row of the log. With the keyboard, the user selects the row and uses the button of the inspector. */
+/**
+ * The Undo button in a row of the activity log. It is not a tab stop; keyboard users have the same button in the
+ * inspector.
+ */
 export function UndoCell({ entry: { undo, undoneBy, connectionId } }: { readonly entry: ActivityEntry }) {
   const { current } = useConnections()
   return undo !== null && undoneBy === null && current?.id === connectionId && <UndoButton change={undo} />

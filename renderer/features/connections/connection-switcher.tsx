@@ -6,7 +6,7 @@ import { useConnections } from '../../domain/connection-context.tsx'
 import { openConnectionDialog } from '../../domain/connection-dialog-store.ts'
 import {
   connectionColor,
-  connectionMark,
+  connectionIndicator,
   ENVIRONMENT_LABELS,
   GUARD_LABELS,
 } from '../../domain/environment.ts'
@@ -69,7 +69,7 @@ interface ConnectionLineProps {
 }
 
 function ConnectionLine({ profile, state }: ConnectionLineProps) {
-  const mark = connectionMark(state)
+  const mark = connectionIndicator(state)
   return (
     <span className="connection-line">
       <span className="truncate">{profile.name}</span>

@@ -1,7 +1,7 @@
 import type { ReactNode } from 'react'
 import type { GroupFigures } from '#contract/history'
 import { BrokerChip } from '../../domain/broker-chip.tsx'
-import { groupMark } from '../../domain/group-state.ts'
+import { groupStateIndicator } from '../../domain/group-state.ts'
 import { LagAge } from '../../domain/lag-age.tsx'
 import { secondsText } from '../../domain/lag-age-text.ts'
 import { GroupLink, TopicLink } from '../../domain/topic-link.tsx'
@@ -79,8 +79,8 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     id: 'state',
     header: 'State',
     width: 156,
-    sortBy: ({ group }) => groupMark(group.state).label,
-    cell: ({ group }) => <StateDot {...groupMark(group.state)} />,
+    sortBy: ({ group }) => groupStateIndicator(group.state).label,
+    cell: ({ group }) => <StateDot {...groupStateIndicator(group.state)} />,
   },
   {
     id: 'members',

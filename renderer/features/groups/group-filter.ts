@@ -11,7 +11,7 @@ import {
   parseFilter,
   textOperator,
 } from '../../domain/filter-text.ts'
-import { groupMark } from '../../domain/group-state.ts'
+import { groupStateIndicator } from '../../domain/group-state.ts'
 import type { GroupRow } from './group-row.ts'
 import { kindText } from './group-text.ts'
 
@@ -35,7 +35,7 @@ const LANGUAGE: FilterLanguage<GroupRow, FilterPart<GroupRow>> = {
   },
   operators: {
     state: textOperator<GroupRow>({
-      valueOf: ({ group }) => [group.state, groupMark(group.state).label],
+      valueOf: ({ group }) => [group.state, groupStateIndicator(group.state).label],
       ...withoutFigures,
     }),
     kind: textOperator<GroupRow>({

@@ -1,6 +1,6 @@
 import { BrokerChip } from '../../domain/broker-chip.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
-import { groupMark } from '../../domain/group-state.ts'
+import { groupStateIndicator } from '../../domain/group-state.ts'
 import { TopicLink } from '../../domain/topic-link.tsx'
 import { Count, LagBadge, Missing } from '../../domain/values.tsx'
 import { PageLink } from '../../navigation/navigation.tsx'
@@ -23,7 +23,7 @@ export function GroupInspector({ row }: { readonly row: GroupRow | undefined }) 
       <div className="inspector-body stack">
         <Properties
           items={[
-            ['State', <StateDot key="state" {...groupMark(group.state)} />],
+            ['State', <StateDot key="state" {...groupStateIndicator(group.state)} />],
             [
               'Lag',
               <LagBadge

@@ -9,7 +9,7 @@ import { Age } from '../../domain/age.tsx'
 import { BrokerChip } from '../../domain/broker-chip.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { Failure } from '../../domain/describe-error.tsx'
-import { groupMark } from '../../domain/group-state.ts'
+import { groupStateIndicator } from '../../domain/group-state.ts'
 import { MissingGroupsStrip } from '../../domain/missing-groups.tsx'
 import { useOffsetResetComponent } from '../../domain/offset-reset.ts'
 import { groupQueries } from '../../domain/queries.ts'
@@ -211,7 +211,7 @@ function GroupSummaryLine({ detail }: { readonly detail: GroupDetail | undefined
   return (
     <>
       <span title={stateExplanation(detail.state, detail.kind) ?? undefined}>
-        <StateDot tone={groupMark(detail.state).tone} label={stateSentence(detail)} />
+        <StateDot tone={groupStateIndicator(detail.state).tone} label={stateSentence(detail)} />
       </span>
       <KindBadge kind={detail.kind} />
       {detail.epochs !== null && (

@@ -1,6 +1,6 @@
 /** Texts for consumer groups and share groups. */
 import type { GroupDetail, GroupListing, GroupMember } from '#contract/groups'
-import { groupMark } from '../../domain/group-state.ts'
+import { groupStateIndicator } from '../../domain/group-state.ts'
 import { plural } from '../../lib/format-number.ts'
 
 const KIND_LABELS: Readonly<Record<GroupListing['kind'], string>> = {
@@ -37,7 +37,7 @@ export function stateSentence({
   members,
   protocolName,
 }: Pick<GroupDetail, 'state' | 'members' | 'protocolName'>): string {
-  const parts = [groupMark(state).label]
+  const parts = [groupStateIndicator(state).label]
   if (members.length > 0 || state === 'Stable') parts.push(plural(members.length, 'member'))
   if (protocolName !== '') parts.push(protocolName)
   return parts.join(', ')

@@ -13,8 +13,8 @@ import { useFilterText } from '../../navigation/use-filter-text.ts'
 import { Button } from '../../ui/button.tsx'
 import { ColumnsButton } from '../../ui/data-table/column-menu.tsx'
 import { DataTable, type DataTableHandle } from '../../ui/data-table/data-table.tsx'
-import { useTableMemory } from '../../ui/data-table/use-column-layout.ts'
 import { useSortedRows } from '../../ui/data-table/use-sorted-rows.ts'
+import { useTablePreferences } from '../../ui/data-table/use-table-preferences.ts'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { Page } from '../../ui/page.tsx'
 import { useInspector } from '../../ui/slots.tsx'
@@ -37,7 +37,7 @@ export function GroupsPage() {
   const [filterText, setFilterText] = useFilterText()
   const [visibleNames, setVisibleNames] = useState<readonly string[]>(NO_IDS)
   const [active, setActive] = usePageState<string | null>('active', null)
-  const memory = useTableMemory('groups', { columnId: 'lag', isDescending: true })
+  const preferences = useTablePreferences('groups', { columnId: 'lag', isDescending: true })
   const table = useRef<DataTableHandle>(null)
   const [isCreating, setIsCreating] = useState(false)
   const inspector = useInspector()
@@ -49,7 +49,7 @@ export function GroupsPage() {
   const ids = useMemo(() => (groups ?? []).map(({ groupId }) => groupId), [groups])
   const sampled = useQuery(historyQueries.groups(client, connectionId)).data
   const sampledById = useMemo(() => new Map(sampled?.map((figures) => [figures.groupId, figures])), [sampled])
-  const needsAll = filter.needsFigures || needsAllSummaries(memory.sort?.columnId, sampledById.size > 0)
+  const needsAll = filter.needsFigures || needsAllSummaries(preferences.sort?.columnId, sampledById.size > 0)
   const { byName, error: figuresError, isLate } = useGroupSummaries({ visibleNames, allNames: ids, needsAll })
   const all = useMemo(
     () =>
@@ -62,7 +62,7 @@ export function GroupsPage() {
       ),
     [groups, byName, sampledById],
   )
-  const sorted = useSortedRows(all, groupColumns, memory.sort)
+  const sorted = useSortedRows(all, groupColumns, preferences.sort)
   const rows = useMemo(() => sorted.filter(filter.test), [sorted, filter])
   const onVisibleRows = useCallback((visible: readonly GroupRow[]) => {
     const next = visible.map(groupRowKey)
@@ -87,7 +87,7 @@ export function GroupsPage() {
             onFocusRows={() => table.current?.focus()}
             problem={filter.problem}
           />
-          <ColumnsButton columns={groupColumns} memory={memory} />
+          <ColumnsButton columns={groupColumns} preferences={preferences} />
         </div>
         <div className="list-row">
           <QuickFilters presets={PRESETS} value={filterText} onChange={setFilterText} />
@@ -104,7 +104,7 @@ export function GroupsPage() {
         columns={groupColumns}
         reusesRows
         storageKey="groups"
-        memory={memory}
+        preferences={preferences}
         isLoading={list.isPending}
         error={
           list.isError && list.data === undefined ? (

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import type { RecordPreview } from '#contract/messages'
-import { hasOtherDay, recordColumns } from './columns.tsx'
+import { hasRecordsFromOtherDays, recordColumns } from './columns.tsx'
 import { NO_HIGHLIGHT } from './filter/highlight.ts'
 
 const at = (timestampMs: number) => ({ timestampMs }) as RecordPreview // the tested code uses only this field
@@ -14,8 +14,8 @@ describe('the columns of records', () => {
       )?.minWidth ?? 0
     expect(timeWidth(true)).toBeGreaterThan(180)
     expect(timeWidth(false)).toBeLessThan(timeWidth(true))
-    expect(hasOtherDay([at(NOW_MS), at(1_700_000_000_000)], 'utc', NOW_MS)).toBe(true)
-    expect(hasOtherDay([at(NOW_MS), at(NOW_MS - 1_000), at(-1)], 'utc', NOW_MS)).toBe(false)
-    expect(hasOtherDay([at(Date.UTC(2026, 10, 22))], 'utc', NOW_MS)).toBe(true)
+    expect(hasRecordsFromOtherDays([at(NOW_MS), at(1_700_000_000_000)], 'utc', NOW_MS)).toBe(true)
+    expect(hasRecordsFromOtherDays([at(NOW_MS), at(NOW_MS - 1_000), at(-1)], 'utc', NOW_MS)).toBe(false)
+    expect(hasRecordsFromOtherDays([at(Date.UTC(2026, 10, 22))], 'utc', NOW_MS)).toBe(true)
   })
 })

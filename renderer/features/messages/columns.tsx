@@ -13,10 +13,14 @@ export function recordKey({ topicId, partition, offset }: RecordPreview): string
 }
 
 /** Width of `2023-11-14 22:13:20.000`. */
-const DATED_WIDTH = 188
+const WIDTH_WITH_DATE = 188
 
-/** Whether a record is not from today. The column then also shows dates. */
-export function hasOtherDay(rows: readonly RecordPreview[], zone: TimeZone, nowMs: number): boolean {
+/** Returns true if any record is from a day other than today. The time column then also shows dates. */
+export function hasRecordsFromOtherDays(
+  rows: readonly RecordPreview[],
+  zone: TimeZone,
+  nowMs: number,
+): boolean {
   const { fromMs, untilMs } = dayOf(nowMs, zone)
   return rows.some(({ timestampMs }) => {
     const ms = Number(timestampMs)
@@ -29,7 +33,7 @@ export interface RecordColumnOptions {
   readonly zone: string
   /** True if the time column must be wide enough for dates. */
   readonly hasDates: boolean
-  /** JSON fields with a column of their own, before the value. */
+  /** JSON fields that get their own column, to the left of the Value column. */
   readonly fields: readonly FieldPath[]
   readonly highlight: Highlighter
   /** The record that was just sent, and its label. */
@@ -58,8 +62,8 @@ export function recordColumns(options: RecordColumnOptions): readonly Column<Rec
       id: 'timestamp',
       header: `Time (${zone})`,
       hint: 'The record’s timestamp, set by its producer or by the broker',
-      width: hasDates ? DATED_WIDTH : 108,
-      minWidth: hasDates ? DATED_WIDTH : 44,
+      width: hasDates ? WIDTH_WITH_DATE : 108,
+      minWidth: hasDates ? WIDTH_WITH_DATE : 44,
       cell: ({ timestampMs }) => <Timestamp ms={timestampMs} />,
     },
     {
@@ -138,7 +142,7 @@ function fieldColumn(path: FieldPath): Column<RecordPreview> {
   return {
     id: FIELD_PREFIX + JSON.stringify(path),
     header: pathText(path),
-    hint: 'A field of the JSON value. Remove it in the menu of a cell.',
+    hint: 'A field of the JSON value. Right-click a cell to remove this column.',
     width: 110,
     cell: ({ value }) => <FieldValue value={value} path={path} />,
   }
@@ -151,8 +155,8 @@ export function pathOfColumn(columnId: string): FieldPath | null {
 }
 
 /**
- * Returns the text of a field. Returns undefined if the record does not have the field, and null if the field is after
- * the end of the preview.
+ * Returns the text of a field. Returns undefined if the record does not have the field, and null if the preview is
+ * truncated and might have cut the field off.
  */
 export function fieldText(value: RecordPreview['value'], path: FieldPath): string | null | undefined {
   const span = value.kind === 'json' ? jsonAt(value.text, path) : null

@@ -3,7 +3,7 @@ import type { Payload, RecordDetail } from '#contract/messages'
 import type { TextPayload, TextRecord } from '#contract/record-text'
 import { kcatOptionsOf, shellCommand } from '#contract/shell-command'
 
-/** The whole record for `recordAsJson` and `recordAsCsv`. */
+/** Converts a record to the input of `recordAsJson` and `recordAsCsv`. */
 export function textRecordOf(record: RecordDetail): TextRecord {
   return {
     ...record,

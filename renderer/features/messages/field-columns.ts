@@ -1,4 +1,4 @@
-/** The JSON fields that are columns of a topic's grid, kept on disk. */
+/** Stores which JSON fields the user has added as columns to a topic's record table. */
 import { useCallback, useState } from 'react'
 import { z } from 'zod'
 import { useConnectionId } from '../../domain/connection-context.tsx'

@@ -30,16 +30,16 @@ import { type Messages, useMessages } from './use-messages.ts'
 import { DEFAULT_VIEW, isFiltered, MAX_CONDITIONS, type MessagesView } from './view.ts'
 import './messages.css'
 
-const Search = z.object({ produce: z.boolean().catch(false) })
+const SearchParams = z.object({ produce: z.boolean().catch(false) })
 
 /** The message browser of a topic, with the Produce panel below it. */
 export function MessagesTab(props: MessagesTabProps) {
   const { topic, partitionCount } = props
-  const [{ produce }, setSearch] = useSearchState(Search)
+  const [{ produce }, setSearch] = useSearchState(SearchParams)
   const messages = useMessages(props)
   const { view, scan, refresh, change } = messages
   const [active, setActive] = usePageState<RecordPreview | null>(`messages.record${useMaskingKey()}`, null)
-  // Changing the filter or range removes the row of the sent record.
+  // The record that was just produced. It is stored with the view, so that changing the filter or range hides it.
   const [justSent, setJustSent] = useState<{
     readonly row: RecordPreview
     readonly view: MessagesView
@@ -50,9 +50,9 @@ export function MessagesTab(props: MessagesTabProps) {
   const columns = useFieldColumns(topic)
   const actions = useFilterActionsOf(messages, { addColumn: columns.add, select: setActive })
   useStopKey(messages)
-  useSpeed(messages)
+  useRecordScanSpeed(messages)
   useScrollToTop(view, grid)
-  const hasSpace = useOnePanelBelow(produce, () => setSearch({ produce: false }))
+  const hasRoomForInspector = useOnePanelBelow(produce, () => setSearch({ produce: false }))
   return (
     <FilterActionsContext value={actions}>
       <MessagesToolbar
@@ -78,7 +78,7 @@ export function MessagesTab(props: MessagesTabProps) {
             columns={columns}
             actions={actions}
             gridRef={grid}
-            opensInspector={hasSpace}
+            opensInspector={hasRoomForInspector}
             active={active}
             onActive={setActive}
             justSent={justSent?.view === view ? justSent.row : null}
@@ -96,14 +96,14 @@ export function MessagesTab(props: MessagesTabProps) {
                 if (scan.input?.from.type !== 'live') refresh()
               }}
               onFollowRun={(id) => {
-                // Show the records of the run only if this does not replace a filter of the user.
+                // Tail the records of the bulk run, unless that would overwrite the user's filter.
                 if (!isFiltered(view))
                   change({ ...DEFAULT_VIEW, conditions: [runCondition(id)], isLive: true })
               }}
               onShow={({ partition, offset }) => {
                 const isSent = (row: RecordPreview) => row.partition === partition && row.offset === offset
                 const row = [...(justSent === null ? [] : [justSent.row]), ...scan.model.rows].find(isSent)
-                // Keeps the filter of the user if the list contains the record.
+                // If the record is already listed, select it and leave the user's filter alone.
                 if (row !== undefined && grid.current?.activate(recordKey(row)) === true) return
                 change({
                   ...DEFAULT_VIEW,
@@ -125,7 +125,7 @@ export function MessagesTab(props: MessagesTabProps) {
   )
 }
 
-/** Selects the records of a run. */
+/** Returns a condition that matches the records of one bulk produce run. */
 function runCondition(id: string): Condition {
   return { target: { type: 'header', name: RUN_HEADER }, operator: 'equals', value: id, isNegated: false }
 }
@@ -158,7 +158,7 @@ function Records({
   const { view, change, scan, refresh, problem } = messages
   const { timeZone } = useSettings().settings
   const inspector = useInspector()
-  const openOnMove = useOpenOnMove()
+  const autoOpenInspector = useAutoOpenInspector()
   const copyAs = useCopyAs(topic, messages.formats)
   const { setOpen } = inspector
   const menu = useMemo(
@@ -174,9 +174,9 @@ function Records({
   const activate = useCallback(
     (row: RecordPreview | null) => {
       onActive(row)
-      if (row !== null && opensInspector) openOnMove()
+      if (row !== null && opensInspector) autoOpenInspector()
     },
-    [onActive, openOnMove, opensInspector],
+    [onActive, autoOpenInspector, opensInspector],
   )
   return (
     // The rows handle clicks and keys. This handler only opens the inspector after a click.
@@ -250,7 +250,7 @@ function useScrollToTop(view: MessagesView, grid: React.RefObject<DataTableHandl
 }
 
 /** Stores the speed of the scan, to estimate the duration of the next scan. */
-function useSpeed({ scan }: Messages): void {
+function useRecordScanSpeed({ scan }: Messages): void {
   const { state, model, input } = scan
   useEffect(() => {
     if (state !== 'ended' || input === null || input.from.type === 'live') return
@@ -261,7 +261,7 @@ function useSpeed({ scan }: Messages): void {
 
 /**
  * In small windows, only one panel fits below the records: the inspector or the Produce panel. The panel that was
- * opened last replaces the other one. Returns false while the Produce panel uses this space.
+ * opened last replaces the other one. Returns whether there is room for the inspector.
  */
 function useOnePanelBelow(isComposerOpen: boolean, closeComposer: () => void): boolean {
   const isBelow = useIsInspectorBelow()
@@ -277,7 +277,7 @@ function useOnePanelBelow(isComposerOpen: boolean, closeComposer: () => void): b
   return !isBelow || !isComposerOpen
 }
 
-/** Returns true for a click on a row. Returns false for the header, and at the end of a text selection. */
+/** Returns true for a click on a row. Returns false for the header, and for a click that ends a text selection. */
 function isOnRow(event: React.MouseEvent): boolean {
   const isOnBody =
     event.target instanceof Element && event.target.closest('.table-body [role="row"]') !== null
@@ -285,7 +285,7 @@ function isOnRow(event: React.MouseEvent): boolean {
 }
 
 /** Opens the inspector when a row becomes active, until the user closes the inspector. */
-function useOpenOnMove(): () => void {
+function useAutoOpenInspector(): () => void {
   const { isOpen, setOpen } = useInspector()
   const wasOpen = useRef(isOpen)
   const isDismissed = useRef(false)

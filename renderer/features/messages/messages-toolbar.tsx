@@ -102,8 +102,8 @@ function ExportButton({ messages: { scan, view, histogram } }: { readonly messag
 }
 
 /**
- * Returns the fields of the loaded records. If a filter has found no records, returns the fields of the previous
- * records.
+ * Samples the JSON fields of the loaded records for filter suggestions. Falls back to the previous samples if the
+ * current filter matches nothing.
  */
 function useSamples({ scan }: Messages): () => Samples {
   const previous = useRef<Samples | null>(null)

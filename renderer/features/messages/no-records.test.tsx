@@ -6,7 +6,7 @@ import type { Scan } from './scan/use-scan.ts'
 
 const ignore = () => {}
 
-it('does not say “No match” while a match waits for the other partitions', async () => {
+it('does not say “No match” while a match is held back by the merge across partitions', async () => {
   const scan: Scan = {
     input: null,
     model: { ...EMPTY_SCAN, scannedRecords: 900, matchedRecords: 1 },

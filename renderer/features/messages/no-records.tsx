@@ -68,10 +68,10 @@ export function NoRecords(props: NoRecordsProps) {
   if (model.end !== 'end') {
     return <EmptyState title="Stopped">The selected range was not read completely.</EmptyState>
   }
-  return <NoneExist {...props} />
+  return <EmptyRange {...props} />
 }
 
-function NoneExist({ scan, topic, isWholeTopic, onProduce }: NoRecordsProps) {
+function EmptyRange({ scan, topic, isWholeTopic, onProduce }: NoRecordsProps) {
   const isEmpty = isWholeTopic && skippedBatches(scan.model).length === 0
   const scope = (scan.input?.partitions.length ?? 0) > 0 ? 'partitions and range' : 'range'
   return (

@@ -83,7 +83,7 @@ export function OptionsButton(props: OptionsButtonProps) {
             />
             <SelectField
               label="Partition of a key"
-              help="The filter key = c-1 reads only the partition of this key."
+              help="A filter such as “key = c-1” reads only the partition of that key."
               value={view.keyPartitioner}
               options={PARTITIONERS}
               onChange={(keyPartitioner) => onChange({ keyPartitioner })}

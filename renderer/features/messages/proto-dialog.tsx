@@ -87,7 +87,7 @@ export function ProtoDialog({ part, format, onChange, onClose }: ProtoDialogProp
           aria-label="Protobuf files"
           onChange={({ currentTarget }) => {
             const selectedFiles = [...(currentTarget.files ?? [])]
-            currentTarget.value = '' // the same file can be chosen again
+            currentTarget.value = '' // reset, so that choosing the same file again fires a change event
             if (selectedFiles.length > 0)
               add(selectedFiles).catch(() => setFileProblem('A file could not be read.'))
           }}

@@ -10,7 +10,7 @@ import { zoneLabel } from '../../lib/format-time.ts'
 import { nowMs } from '../../lib/now.ts'
 import { usePageState } from '../../navigation/page-state.ts'
 import { type CellPlace, DataTable, type DataTableHandle } from '../../ui/data-table/data-table.tsx'
-import { hasOtherDay, type RecordColumnOptions, recordColumns, recordKey } from './columns.tsx'
+import { hasRecordsFromOtherDays, type RecordColumnOptions, recordColumns, recordKey } from './columns.tsx'
 import type { FieldColumns } from './field-columns.ts'
 import { useFilterActions } from './filter-actions.ts'
 import { NoRecords, type NoRecordsProps } from './no-records.tsx'
@@ -48,7 +48,7 @@ export function RecordGrid(props: RecordGridProps) {
     (row: RecordPreview, place: CellPlace | null) => recordMenu({ topic, row, place }, menu),
     [topic, menu],
   )
-  const toTop = (event: { readonly currentTarget: Element }) => {
+  const scrollToTop = (event: { readonly currentTarget: Element }) => {
     release()
     event.currentTarget.closest('.record-grid')?.querySelector('[role="grid"]')?.scrollTo({ top: 0 })
   }
@@ -56,7 +56,7 @@ export function RecordGrid(props: RecordGridProps) {
     if (event.key !== 'Home' || held.newerCount === null) return
     event.preventDefault()
     event.stopPropagation()
-    toTop(event)
+    scrollToTop(event)
   }
   return (
     <div
@@ -95,7 +95,7 @@ export function RecordGrid(props: RecordGridProps) {
         empty={<NoRecords {...props} />}
       />
       {held.newerCount !== null && held.newerCount > 0 && (
-        <button type="button" className="newer-records" title="Home" onClick={toTop}>
+        <button type="button" className="newer-records" title="Home" onClick={scrollToTop}>
           <ArrowUp size={12} aria-hidden="true" />
           {plural(
             held.newerCount,
@@ -108,7 +108,7 @@ export function RecordGrid(props: RecordGridProps) {
   )
 }
 
-/** Marks the sent record. Adds it as the first row, unless the scan has found it. */
+/** Labels the record that was just produced. Prepends it to the rows if the scan has not returned it. */
 function useJustSent(found: readonly RecordPreview[], { justSent, scan }: RecordGridProps) {
   const isSettled = scan.state !== 'running' && scan.state !== 'idle'
   return useMemo(() => {
@@ -127,7 +127,7 @@ function useRecordColumns(
   { fields, highlight, justSent }: Pick<RecordColumnOptions, 'fields' | 'highlight' | 'justSent'>,
 ) {
   const { timeZone } = useSettings().settings
-  const hasDates = useMemo(() => hasOtherDay(rows, timeZone, nowMs()), [rows, timeZone])
+  const hasDates = useMemo(() => hasRecordsFromOtherDays(rows, timeZone, nowMs()), [rows, timeZone])
   return useMemo(
     () => recordColumns({ zone: zoneLabel(timeZone, nowMs()), hasDates, fields, highlight, justSent }),
     [timeZone, hasDates, fields, highlight, justSent],
@@ -141,7 +141,7 @@ function isInBody(target: EventTarget): boolean {
 const asText = (stored: unknown) => (typeof stored === 'string' ? stored : null)
 
 /**
- * Restores the selected record of the tab, even after a restart. Returns the key of the row that is active at first.
+ * Restores the selected record of the tab, even after a restart. Returns the id of the row to activate initially.
  */
 function useStoredRecord(
   rows: readonly RecordPreview[],

@@ -43,7 +43,7 @@ export function recordMenu(
     'divider',
     copy('copy-value', 'Copy value', row.value.text),
     copy('copy-key', 'Copy key', row.key.text),
-    copy('copy-address', 'Copy address', address),
+    copy('copy-address', 'Copy topic, partition and offset', address),
     copy('copy-time', 'Copy time', timestampAsText(row.timestampMs)),
     'divider',
     { id: 'copy-json', label: 'Copy as JSON', onSelect: () => actions.copyAs(row, 'json') },
@@ -77,7 +77,7 @@ function cellEntries(
   return [...entries, 'divider']
 }
 
-/** Returns the condition for records that have the same value in this column. */
+/** Returns a condition that matches records with the same value as the clicked cell. */
 function cellCondition(row: RecordPreview, place: CellPlace): Condition | null {
   const path = pathOfColumn(place.columnId)
   if (path !== null) {

@@ -12,7 +12,7 @@ export interface SearchCost {
   /** The range as text: `the last 7 days`. */
   readonly range: string
   readonly isLive: boolean
-  /** Number of records that the short search reads. */
+  /** Number of records that the limited search reads. */
   readonly newestRecords: number
   readonly order: 'newest' | 'oldest'
 }

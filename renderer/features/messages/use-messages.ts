@@ -33,14 +33,14 @@ export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabPr
   const { settings } = useSettings()
   const [view, setView] = usePageState('messages', DEFAULT_VIEW, parseView)
   const [refreshCount, setRefreshCount] = usePageState('messages.refreshed', 0)
-  const isLinkOpen = useLink(setView)
+  const isApplyingLink = useDeepLink(setView)
   const { formats, setFormats } = useTopicFormats(topic)
   const key = useKeyPartition(topic, view, formats.key)
   const request = useMemo(() => {
-    // Reading more records changes the scope. This must not start the scan again.
+    // Leave `scope` out of the request key, so that changing it does not restart the scan.
     const { scope: _, ...shown } = view
     const range = { ...shown, conditions: [], isCaseSensitive: false, predicate: '' }
-    const made = requestOf(view, {
+    const scanRequest = requestOf(view, {
       connectionId,
       topic,
       partitionCount,
@@ -50,24 +50,24 @@ export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabPr
       keyPartition: key.partition,
       formats,
     })
-    const others = [refreshCount, settings.scanLimit, settings.timeZone, formats]
+    const otherKeyParts = [refreshCount, settings.scanLimit, settings.timeZone, formats]
     return {
-      ...made,
-      key: JSON.stringify([shown, key.partition, ...others]),
-      rangeKey: JSON.stringify([range, ...others]),
+      ...scanRequest,
+      key: JSON.stringify([shown, key.partition, ...otherKeyParts]),
+      rangeKey: JSON.stringify([range, ...otherKeyParts]),
     }
   }, [view, refreshCount, connectionId, topic, partitionCount, settings, key.partition, formats])
-  const isWaiting = !request.isReady || key.isPending || isLinkOpen
+  const isWaiting = !request.isReady || key.isPending || isApplyingLink
   const scan = useScan(useMemo(() => (isWaiting || !request.isReady ? null : request), [isWaiting, request]))
   const histogram = useHistogram(request.isReady ? request.input : null, { refreshCount, scan })
   const { state: scanState } = scan
   const refresh = useCallback(() => setRefreshCount(refreshCount + 1), [refreshCount, setRefreshCount])
-  useFirstRecords(scan, endOffsets, refresh)
+  useRefreshWhenRecordsArrive(scan, endOffsets, refresh)
   return {
     view,
     change: useCallback(
       (change: Partial<MessagesView>) => {
-        // After Stop, a new condition searches the stored records.
+        // If the user has stopped a live tail, a change leaves live mode and searches the existing records.
         const isStopped = view.isLive && scanState === 'ended'
         setView({ ...view, ...(isStopped ? { isLive: false } : {}), ...change })
         keepTabOpen(path) // keep a filtered tab open when the user opens another topic
@@ -84,7 +84,7 @@ export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabPr
 }
 
 /** Refreshes an empty result when its partitions receive records. */
-function useFirstRecords(
+function useRefreshWhenRecordsArrive(
   { state, model, input }: Scan,
   endOffsets: readonly number[],
   refresh: () => void,
@@ -103,8 +103,11 @@ function useFirstRecords(
   }, [isEmpty, endOffsetSum, refresh])
 }
 
-/** Opens the view of a link and removes the parameters from the URL. Returns true until this is done. */
-function useLink(setView: (view: MessagesView) => void): boolean {
+/**
+ * Applies the view that a deep link specifies, and removes its parameters from the URL. Returns true until this is
+ * done.
+ */
+function useDeepLink(setView: (view: MessagesView) => void): boolean {
   const [link, setLink] = useSearchState(MessagesLink)
   const linked = useMemo(() => viewOfLink(link), [link])
   useEffect(() => {
@@ -116,8 +119,8 @@ function useLink(setView: (view: MessagesView) => void): boolean {
 }
 
 /**
- * Returns the partition of the key in the conditions. The partition is null without such a key, or if the key can be in
- * any partition.
+ * Finds the partition that holds the key of a `key = …` condition. The partition is null if there is no such condition,
+ * or if the partitioner is unknown.
  */
 function useKeyPartition(
   topic: string,
@@ -184,7 +187,7 @@ async function sampleKeys(
 /** Number of bars in the histogram. */
 const BUCKET_COUNT = 120
 
-/** A histogram is loaded again after this time. */
+/** How long a histogram is cached. */
 const HISTOGRAM_AGE_MS = 30_000
 
 function useHistogram(
@@ -194,8 +197,8 @@ function useHistogram(
   const client = useClient()
   const isLive = input?.from.type === 'live'
   const range = input === null ? null : rangeOf(input)
-  // The offset lookups keep the brokers busy, and would delay the first rows. A search needs the histogram immediately,
-  // to show its progress.
+  // Load the histogram only after the first rows arrive, because its offset lookups would delay them. A search is the
+  // exception: it needs the histogram at once to show its progress.
   const isSearch = input !== null && (input.filters.length > 0 || input.predicate !== '')
   const isStarting = scan.state === 'idle' || (scan.state === 'running' && scan.model.rows.length === 0)
   const { data, refetch } = useQuery({

@@ -50,7 +50,7 @@ export function isFiltered({ conditions, predicate }: MessagesView): boolean {
   return conditions.length > 0 || predicate !== ''
 }
 
-/** A text parameter. If the text is a number or a boolean, the router has already parsed it, so convert it back. */
+/** A string URL parameter. The router parses values that look like numbers or booleans, so convert those back. */
 const stringParam = z
   .union([z.string(), z.number().transform(String), z.boolean().transform(String)])
   .optional()

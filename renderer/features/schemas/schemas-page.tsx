@@ -13,7 +13,7 @@ import { routes } from '../../navigation/routes.ts'
 import { useFilterText } from '../../navigation/use-filter-text.ts'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { DataTable, type DataTableHandle } from '../../ui/data-table/data-table.tsx'
-import { useTableMemory } from '../../ui/data-table/use-column-layout.ts'
+import { useTablePreferences } from '../../ui/data-table/use-table-preferences.ts'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
 import { Page } from '../../ui/page.tsx'
@@ -52,7 +52,7 @@ export function SchemasPage() {
   const [visibleNames, setVisibleNames] = useState<readonly string[]>(NO_NAMES)
   const [active, setActive] = usePageState<string | null>('active', null)
   const [selected, setSelected] = usePageState('selected', NO_SELECTION)
-  const memory = useTableMemory('schemas', { columnId: 'subject', isDescending: false })
+  const preferences = useTablePreferences('schemas', { columnId: 'subject', isDescending: false })
   const table = useRef<DataTableHandle>(null)
   const inspector = useInspector()
   const openPage = useOpenPage()
@@ -63,7 +63,7 @@ export function SchemasPage() {
     subjects,
     visibleNames,
     filter,
-    sort: memory.sort,
+    sort: preferences.sort,
   })
   const onVisibleRows = useCallback((visible: readonly SubjectRow[]) => {
     const next = visible.map(subjectRowKey)
@@ -127,7 +127,7 @@ export function SchemasPage() {
             selected={selected}
             onClearSelection={() => setSelected(NO_SELECTION)}
             defaultLevel={registry?.compatibility ?? null}
-            memory={memory}
+            preferences={preferences}
             actions={actions}
           />
           <DataTable
@@ -139,7 +139,7 @@ export function SchemasPage() {
             columns={subjectColumns}
             reusesRows
             storageKey="schemas"
-            memory={memory}
+            preferences={preferences}
             isLoading={list.isPending}
             empty={
               <NoSubjects

@@ -4,7 +4,7 @@ import { copyText } from '../../lib/clipboard.ts'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { Button } from '../../ui/button.tsx'
 import { ColumnsButton } from '../../ui/data-table/column-menu.tsx'
-import type { TableMemory } from '../../ui/data-table/use-column-layout.ts'
+import type { TablePreferences } from '../../ui/data-table/use-table-preferences.ts'
 import { FilterBox } from '../../ui/filter-box.tsx'
 import { KeyHint } from '../../ui/key-hint.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
@@ -26,7 +26,7 @@ export interface SchemasToolbarProps {
   readonly onClearSelection: () => void
   /** The default level of the registry; null until it is loaded. */
   readonly defaultLevel: CompatibilityLevel | null
-  readonly memory: TableMemory
+  readonly preferences: TablePreferences
   readonly actions: SubjectActions
 }
 
@@ -63,7 +63,7 @@ export function SchemasToolbar(props: SchemasToolbarProps) {
                 Registry default <strong>{LEVEL_LABELS[defaultLevel]}</strong>
               </button>
             )}
-            <ColumnsButton columns={subjectColumns} memory={props.memory} />
+            <ColumnsButton columns={subjectColumns} preferences={props.preferences} />
           </>
         )}
       </div>

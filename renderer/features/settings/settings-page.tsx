@@ -5,7 +5,7 @@ import { useConnections } from '../../domain/connection-context.tsx'
 import { openConnectionDialog } from '../../domain/connection-dialog-store.ts'
 import {
   connectionColor,
-  connectionMark,
+  connectionIndicator,
   ENVIRONMENT_LABELS,
   GUARD_LABELS,
 } from '../../domain/environment.ts'
@@ -187,7 +187,7 @@ function ConnectionList() {
   return (
     <>
       {profiles.map((profile) => {
-        const mark = connectionMark(states.get(profile.id))
+        const mark = connectionIndicator(states.get(profile.id))
         return (
           <div key={profile.id} className="setting">
             <div className="row">

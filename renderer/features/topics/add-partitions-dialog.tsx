@@ -62,7 +62,7 @@ export function AddPartitionsDialog({ name, partitionCount, onClose }: AddPartit
       <p className="secondary">
         <span className="mono">{name}</span> has {plural(partitionCount, 'partition')}. Keys are spread over
         all partitions, so most keys will move to another partition. The order of records is only guaranteed
-        within a partition. This cannot be undone.
+        within a partition. Partitions cannot be removed later.
       </p>
       <NumberField
         label="Partitions in total"

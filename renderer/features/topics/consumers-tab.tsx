@@ -3,7 +3,7 @@ import type { TopicConsumer } from '#contract/topics'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { Failure } from '../../domain/describe-error.tsx'
-import { groupMark } from '../../domain/group-state.ts'
+import { groupStateIndicator } from '../../domain/group-state.ts'
 import { MissingGroupsStrip } from '../../domain/missing-groups.tsx'
 import { groupQueries, topicQueries } from '../../domain/queries.ts'
 import { GroupLink } from '../../domain/topic-link.tsx'
@@ -35,7 +35,7 @@ const columns: readonly Column<TopicConsumer>[] = [
     header: 'State',
     width: 160,
     sortBy: ({ state }) => state,
-    cell: ({ state }) => <StateDot {...groupMark(state)} />,
+    cell: ({ state }) => <StateDot {...groupStateIndicator(state)} />,
   },
   {
     id: 'members',

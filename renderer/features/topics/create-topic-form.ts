@@ -31,7 +31,9 @@ export const RETENTIONS = [
 
 const MAX_PARTITIONS = 10_000
 
-/** `existing` has the names of all topics. */
+/**
+ * Validates the draft, and returns an error message for each invalid field. `existing` lists the names of all topics.
+ */
 export function problemsOf(
   draft: TopicDraft,
   brokerCount: number | null,
@@ -57,7 +59,7 @@ export function problemsOf(
   return problems
 }
 
-/** Returns the configs of the new topic without default values. */
+/** Returns the config overrides of the new topic. Fields left at their default are omitted. */
 export function configsOf(draft: TopicDraft): Record<string, string> {
   const extraConfigs = configLines(draft.moreConfigs).map((line) => {
     const at = line.indexOf('=')

@@ -21,14 +21,14 @@ export function DeleteTopicsDialog({ names, onClose, onDeleted }: DeleteTopicsDi
   const connection = useConnection()
   const [outcomes, setOutcomes] = useState<ReadonlyMap<string, DeleteOutcome>>(new Map())
   const remove = useDeleteTopics()
-  const keptCount = names.length - [...outcomes.values()].filter(({ error }) => error === null).length
+  const notDeletedCount = names.length - [...outcomes.values()].filter(({ error }) => error === null).length
   const isDone = remove.isSuccess || (remove.isError && outcomes.size > 0)
 
-  if (isDone && keptCount > 0) {
+  if (isDone && notDeletedCount > 0) {
     return (
       <Dialog
         isOpen
-        title={`${keptCount} of ${plural(names.length, 'topic')} not deleted`}
+        title={`${notDeletedCount} of ${plural(names.length, 'topic')} not deleted`}
         onClose={onClose}
         footer={<DialogFooter confirmLabel="Close" onCancel={onClose} onConfirm={onClose} />}
       >

@@ -12,7 +12,7 @@ export interface EmptyTopicDialogProps {
 
 export function EmptyTopicDialog({ name, partitionCount, onClose }: EmptyTopicDialogProps) {
   const empty = useEmptyTopic()
-  const [partial, setPartial] = useState<string | null>(null)
+  const [partialFailure, setPartialFailure] = useState<string | null>(null)
   return (
     <ConfirmDialog
       title="Delete all records"
@@ -20,7 +20,7 @@ export function EmptyTopicDialog({ name, partitionCount, onClose }: EmptyTopicDi
       isDanger
       nameToType={name}
       isBusy={empty.isPending}
-      problem={empty.isError ? errorMessage(empty.error) : partial}
+      problem={empty.isError ? errorMessage(empty.error) : partialFailure}
       onCancel={onClose}
       onConfirm={(confirmation) =>
         empty.mutate(
@@ -30,7 +30,7 @@ export function EmptyTopicDialog({ name, partitionCount, onClose }: EmptyTopicDi
               const failed = results.filter(({ error }) => error !== null)
               if (failed.length === 0) return onClose()
               const list = failed.map(({ partition, error }) => `partition ${partition}: ${error}`).join('; ')
-              setPartial(`${plural(failed.length, 'partition')} kept their records. ${list}`)
+              setPartialFailure(`${plural(failed.length, 'partition')} kept their records. ${list}`)
             },
           },
         )
@@ -38,8 +38,8 @@ export function EmptyTopicDialog({ name, partitionCount, onClose }: EmptyTopicDi
     >
       <p className="secondary">
         Every record in the {plural(partitionCount, 'partition')} of <span className="mono">{name}</span> is
-        deleted permanently. The topic and its configuration are kept, and offsets continue: consumers read
-        from the end.
+        deleted permanently. The topic and its configuration are kept. Offsets are not reset: consumers
+        continue at the end.
       </p>
     </ConfirmDialog>
   )

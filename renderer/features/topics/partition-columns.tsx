@@ -6,11 +6,11 @@ import { ShareBar } from '../../ui/progress.tsx'
 import { skewOf } from './topic-totals.ts'
 
 export function partitionColumns(partitions: readonly PartitionDetail[]): readonly Column<PartitionDetail>[] {
-  return [...ownColumns, shareColumn(partitions)]
+  return [...perPartitionColumns, shareColumn(partitions)]
 }
 
 /** Columns that need only the data of their partition. */
-const ownColumns: readonly Column<PartitionDetail>[] = [
+const perPartitionColumns: readonly Column<PartitionDetail>[] = [
   {
     id: 'partition',
     header: 'Partition',

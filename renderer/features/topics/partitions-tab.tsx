@@ -12,12 +12,12 @@ import { StatusScope } from '../../ui/slots.tsx'
 import { partitionColumns } from './partition-columns.tsx'
 import { PartitionHeat } from './partition-heat.tsx'
 
-const Search = z.object({ view: z.enum(['table', 'brokers']).catch('table') })
+const SearchParams = z.object({ view: z.enum(['table', 'brokers']).catch('table') })
 
 const partitionKey = ({ partition }: PartitionDetail): string => String(partition)
 
 export function PartitionsTab({ detail }: { readonly detail: TopicDetail | undefined }) {
-  const [{ view }, setSearch] = useSearchState(Search)
+  const [{ view }, setSearch] = useSearchState(SearchParams)
   const connectionId = useConnectionId()
   const openPage = useOpenPage()
   const partitions = detail?.partitions ?? []

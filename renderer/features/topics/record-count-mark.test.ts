@@ -7,12 +7,9 @@ describe('recordCountMark', () => {
     [true, true, '≥'],
     [false, false, '≈'],
     [true, false, '≈'],
-  ])(
-    'returns for isPartial %s and isRecordCountExact %s the mark "%s"',
-    (isPartial, isRecordCountExact, mark) => {
-      expect(recordCountMark({ isPartial, isRecordCountExact }).mark).toBe(mark)
-    },
-  )
+  ])('with isPartial=%s and isRecordCountExact=%s, returns "%s"', (isPartial, isRecordCountExact, mark) => {
+    expect(recordCountMark({ isPartial, isRecordCountExact }).mark).toBe(mark)
+  })
 
   it('returns a reason that explains the mark', () => {
     expect(recordCountMark({ isPartial: true, isRecordCountExact: true }).reason).toContain('At least')

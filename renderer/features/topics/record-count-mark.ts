@@ -8,8 +8,8 @@ export interface CountMark {
 }
 
 /**
- * Returns how exact a record count is. It is too high if offsets have gaps, and too low if partitions could not be
- * read.
+ * Returns the prefix that marks an inexact record count. The count is too high if offsets have gaps, and too low if
+ * partitions could not be read.
  */
 export function recordCountMark({
   isPartial,
@@ -23,5 +23,8 @@ export function recordCountMark({
       reason: 'Offsets have gaps, and some partitions could not be read: the number is an estimate',
     }
   if (isRecordCountExact) return { mark: '', reason: undefined }
-  return { mark: '≈', reason: 'At most this many: compaction removes records, and transactions take offsets' }
+  return {
+    mark: '≈',
+    reason: 'At most this many: compaction removes records, and transaction markers use offsets',
+  }
 }

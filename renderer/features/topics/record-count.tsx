@@ -22,7 +22,7 @@ interface AtLeastProps {
   readonly children: ReactNode
 }
 
-/** A sum that is marked if a part is missing. */
+/** Prefixes a sum with ≥ if some partitions could not be read. */
 export function AtLeast({ isPartial, children }: AtLeastProps) {
   if (!isPartial) return children
   return (

@@ -1,9 +1,7 @@
 /**
  * The syntax of the topic filter. A word selects topics whose names contain it, and `-word` excludes them.
- * Comparisons are
- * written as `rf:<3` or `size:>10MB`. Keywords such as `empty` and `internal` select topics by their state. A quoted
- * word
- * is never a keyword.
+ * Comparisons are written as `rf:<3` or `size:>10MB`. Keywords such as `empty` and `internal` select topics by their
+ * state. A quoted word is never a keyword.
  */
 import type { TopicSummary } from '#contract/topics'
 import {

@@ -7,19 +7,22 @@ export interface NameCheck {
   readonly notice: string | null
 }
 
-const GOOD: NameCheck = { problem: null, notice: null }
+const VALID: NameCheck = { problem: null, notice: null }
 
-/** Checks a topic name against Kafka's rules and the existing topics. An empty name has no problem. */
+/**
+ * Checks a topic name against Kafka's rules and the existing topics. An empty name is not reported, because the user
+ * has not typed yet.
+ */
 export function checkTopicName(name: string, existing: readonly string[]): NameCheck {
-  if (name === '') return GOOD
+  if (name === '') return VALID
   const parsed = TopicName.safeParse(name)
   if (!parsed.success)
     return { problem: parsed.error.issues[0]?.message ?? 'Not a topic name.', notice: null }
   if (existing.includes(name)) return { problem: 'A topic with this name already exists.', notice: null }
-  const twin = existing.find((other) => metricName(other) === metricName(name))
-  if (twin !== undefined) {
+  const collidingName = existing.find((other) => metricName(other) === metricName(name))
+  if (collidingName !== undefined) {
     return {
-      problem: `The name collides with ${twin}: Kafka replaces . by _ in metric names.`,
+      problem: `The name collides with ${collidingName}: Kafka replaces . by _ in metric names.`,
       notice: null,
     }
   }
@@ -29,10 +32,10 @@ export function checkTopicName(name: string, existing: readonly string[]): NameC
       notice: 'Kafka replaces . by _ in metric names: use only one of them.',
     }
   }
-  return GOOD
+  return VALID
 }
 
-/** Source: Topic.unifyCollisionChars. */
+/** Normalizes a name as Kafka's Topic.unifyCollisionChars does. */
 function metricName(name: string): string {
   return name.replaceAll('.', '_')
 }

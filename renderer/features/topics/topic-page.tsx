@@ -29,7 +29,7 @@ import { AtLeast } from './record-count.tsx'
 import { healthSentence, type Total, topicTotals } from './topic-totals.ts'
 import { TopicDialogs, useTopicActions } from './use-topic-actions.tsx'
 
-const Search = z.object({
+const SearchParams = z.object({
   tab: z.enum(['messages', 'partitions', 'configuration', 'consumers', 'access']).catch('messages'),
   /** Whether the Messages tab shows the Produce panel. */
   produce: z.boolean().catch(false),
@@ -41,14 +41,14 @@ export function TopicPage() {
   const { params } = useCurrentPage()
   const name = params['topic'] ?? ''
   // Reset the state when the topic changes.
-  return <OneTopic key={name} name={name} />
+  return <TopicPageContent key={name} name={name} />
 }
 
-function OneTopic({ name }: { readonly name: string }) {
+function TopicPageContent({ name }: { readonly name: string }) {
   const client = useClient()
   const connectionId = useConnectionId()
   const topic = useQuery(topicQueries.get(client, connectionId, name))
-  const [{ tab, produce, dialog }, setSearch] = useSearchState(Search)
+  const [{ tab, produce, dialog }, setSearch] = useSearchState(SearchParams)
   const isProducing = tab === 'messages' && produce
   const openPage = useOpenPage()
   const onDeleted = () => openPage(routes.topics(connectionId))
@@ -64,7 +64,7 @@ function OneTopic({ name }: { readonly name: string }) {
       views={
         isMissing ? undefined : (
           <>
-            {detail !== undefined && !isDeleted && <HealthMark detail={detail} />}
+            {detail !== undefined && !isDeleted && <HealthIcon detail={detail} />}
             <Tabs<TopicTab>
               id="topic"
               label={`Tabs of ${name}`}
@@ -168,7 +168,7 @@ function TabContent({
 }
 
 /** Shows the health of the topic as an icon. The tooltip has the details. */
-function HealthMark({ detail }: { readonly detail: TopicDetail }) {
+function HealthIcon({ detail }: { readonly detail: TopicDetail }) {
   const { tone, text } = healthSentence(detail)
   return <StateDot tone={tone} label={text} isLabelHidden />
 }

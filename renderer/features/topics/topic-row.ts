@@ -1,7 +1,7 @@
 import type { TopicLag, TopicRates, TopicStats, TopicSummary } from '#contract/topics'
 import { createObjectCache } from '../../lib/object-cache.ts'
 
-/** A row of the list. The other values are undefined until they are loaded. */
+/** A row of the topic list. All fields except `topic` are undefined until they are loaded. */
 export interface TopicRow {
   readonly topic: TopicSummary
   readonly stats: TopicStats | undefined
@@ -10,7 +10,7 @@ export interface TopicRow {
   readonly rates: TopicRates | undefined
 }
 
-/** Returns the same row for the same values. */
-export const keepTopicRow = createObjectCache<TopicRow>()
+/** Returns the cached row object if its fields are unchanged, so that React skips rendering it. */
+export const memoizeTopicRow = createObjectCache<TopicRow>()
 
 export const topicRowKey = ({ topic }: TopicRow): string => topic.name

@@ -18,8 +18,8 @@ import { useFilterText } from '../../navigation/use-filter-text.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { DataTable, type DataTableHandle } from '../../ui/data-table/data-table.tsx'
-import { useTableMemory } from '../../ui/data-table/use-column-layout.ts'
 import { useSortedRows } from '../../ui/data-table/use-sorted-rows.ts'
+import { useTablePreferences } from '../../ui/data-table/use-table-preferences.ts'
 import { EmptyState } from '../../ui/empty-state.tsx'
 import { Figure, Page } from '../../ui/page.tsx'
 import { useInspector } from '../../ui/slots.tsx'
@@ -28,13 +28,13 @@ import { CreateTopicDialog } from './create-topic-dialog.tsx'
 import { isUnhealthy, parseTopicFilter } from './topic-filter.ts'
 import { TopicInspector } from './topic-inspector.tsx'
 import { type TopicRow, topicRowKey } from './topic-row.ts'
-import { TopicsScope } from './topics-scope.tsx'
+import { TopicsStatusText } from './topics-status-text.tsx'
 import { TopicsToolbar } from './topics-toolbar.tsx'
 import { useTopicActions } from './use-topic-actions.tsx'
 import { useTopicRows } from './use-topic-rows.ts'
 import './topics.css'
 
-const Search = z.object({
+const SearchParams = z.object({
   dialog: z.enum(['create']).optional().catch(undefined),
 })
 
@@ -44,13 +44,13 @@ export function TopicsPage() {
   const client = useClient()
   const connectionId = useConnectionId()
   const list = useQuery(topicQueries.list(client, connectionId))
-  const [search, setSearch] = useSearchState(Search)
+  const [search, setSearch] = useSearchState(SearchParams)
   const [filterText, setFilterText] = useFilterText()
   const [visibleNames, setVisibleNames] = useState<readonly string[]>(NO_NAMES)
   const [selectedNames, setSelectedNames] = usePageState('selected', NO_NAMES, asStringList)
   const selected = useMemo(() => new Set(selectedNames), [selectedNames])
   const [active, setActive] = usePageState<string | null>('active', null, asText)
-  const memory = useTableMemory('topics', { columnId: 'name', isDescending: false })
+  const preferences = useTablePreferences('topics', { columnId: 'name', isDescending: false })
   const table = useRef<DataTableHandle>(null)
   const inspector = useInspector()
   const openPage = useOpenPage()
@@ -63,9 +63,9 @@ export function TopicsPage() {
     () => (list.data ?? []).filter(({ isInternal }) => includesInternal || !isInternal),
     [list.data, includesInternal],
   )
-  const needsAll = filter.needsFigures || STATS_COLUMNS.has(memory.sort?.columnId ?? '')
+  const needsAll = filter.needsFigures || STATS_COLUMNS.has(preferences.sort?.columnId ?? '')
   const { rows: allRows, loadedCount, error: statsError } = useTopicRows(topics, { visibleNames, needsAll })
-  const sorted = useSortedRows(allRows, topicColumns, memory.sort)
+  const sorted = useSortedRows(allRows, topicColumns, preferences.sort)
   const rows = useMemo(() => sorted.filter(filter.test), [sorted, filter])
   const onVisibleRows = useCallback(
     (visible: readonly TopicRow[]) => setVisibleNames(visible.map(topicRowKey)),
@@ -102,7 +102,7 @@ export function TopicsPage() {
         filterText={filterText}
         onFilter={setFilterText}
         onFocusRows={() => table.current?.focus()}
-        memory={memory}
+        preferences={preferences}
         actions={actions}
         readOnlyReason={readOnlyReason}
       />
@@ -115,7 +115,7 @@ export function TopicsPage() {
         columns={topicColumns}
         reusesRows
         storageKey="topics"
-        memory={memory}
+        preferences={preferences}
         isLoading={list.isPending}
         error={
           list.isError && list.data === undefined ? (
@@ -141,7 +141,7 @@ export function TopicsPage() {
         rowMenu={(row) => actions.menuOf(row.topic, row.stats?.cleanupPolicy ?? null)}
         onVisibleRows={onVisibleRows}
       />
-      <TopicsScope
+      <TopicsStatusText
         shownCount={rows.length}
         totalCount={list.data?.length ?? 0}
         hiddenCount={hiddenCount}

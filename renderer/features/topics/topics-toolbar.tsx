@@ -5,7 +5,7 @@ import { copyText } from '../../lib/clipboard.ts'
 import { plural } from '../../lib/format-number.ts'
 import { Button } from '../../ui/button.tsx'
 import { ColumnsButton } from '../../ui/data-table/column-menu.tsx'
-import type { TableMemory } from '../../ui/data-table/use-column-layout.ts'
+import type { TablePreferences } from '../../ui/data-table/use-table-preferences.ts'
 import { KeyHint } from '../../ui/key-hint.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
 import { topicColumns } from './columns.tsx'
@@ -23,7 +23,7 @@ export interface TopicsToolbarProps {
   readonly onFilter: (text: string) => void
   /** Called to move the focus to the rows. */
   readonly onFocusRows: () => void
-  readonly memory: TableMemory
+  readonly preferences: TablePreferences
   readonly actions: TopicActions
   readonly readOnlyReason: string | null
 }
@@ -43,7 +43,7 @@ export function TopicsToolbar(props: TopicsToolbarProps) {
           onFocusRows={props.onFocusRows}
           problem={filter.problem}
         />
-        <ColumnsButton columns={topicColumns} memory={props.memory} />
+        <ColumnsButton columns={topicColumns} preferences={props.preferences} />
       </div>
       <div className="list-row">
         {selectedRows.length > 0 && filter.problem === null ? (

@@ -43,7 +43,7 @@ export function useCreateTopicForm(template: TopicTemplate | undefined) {
   const create = useCreateTopic()
   const topics = useQuery(topicQueries.list(client, connection.id)).data
   const existing = useMemo(() => (topics ?? []).map(({ name }) => name), [topics])
-  // While the topic is created, the list can already contain it.
+  // Skip the duplicate check once creation has started, because the list may already contain the new topic.
   const isNotCreated = create.isIdle || create.isError
   const name = useMemo(
     () => checkTopicName(typed.name, isNotCreated ? existing : NO_NAMES),

@@ -6,10 +6,12 @@ import { useConnectionId } from '../../domain/connection-context.tsx'
 import { topicQueries } from '../../domain/queries.ts'
 import { type FigureSource, type FiguresView, useBatchedFigures } from '../../domain/use-batched-figures.ts'
 import { useTopicStats } from '../../domain/use-topic-stats.ts'
-import { keepTopicRow, type TopicRow } from './topic-row.ts'
+import { memoizeTopicRow, type TopicRow } from './topic-row.ts'
 
-/** Each request reads many offsets from the brokers, and the rates of an hour change slowly. */
-const RATES_AGE_MS = 60_000
+/**
+ * Rates are refreshed rarely, because each request needs many offset lookups, and an hour of history changes slowly.
+ */
+const RATES_REFRESH_MS = 60_000
 
 const NO_NAMES: readonly string[] = []
 
@@ -33,7 +35,7 @@ export function useTopicRows(
   const rows = useMemo(
     () =>
       topics.map((topic) =>
-        keepTopicRow(topic, {
+        memoizeTopicRow(topic, {
           topic,
           stats: byName.get(topic.name)?.figures,
           lag: lagOf(topic.name),
@@ -50,8 +52,8 @@ export function useTopicRows(
 }
 
 /**
- * Returns a function that returns the highest lag of a topic: null if no group reads the topic, undefined if this is
- * unknown.
+ * Returns a lookup for the highest lag of a topic. It yields null if no group reads the topic, and undefined if the lag
+ * is unknown.
  */
 function useTopicLags(): (topic: string) => TopicLag | null | undefined {
   const { data } = useQuery(topicQueries.lags(useClient(), useConnectionId()))
@@ -69,7 +71,7 @@ function useTopicRates(visibleNames: readonly string[]): FiguresView<TopicRates>
     (): FigureSource<TopicRates> => ({
       queryKey: [...topicQueries.all(connectionId), 'rates'],
       maxBatch: MAX_RATES_TOPICS,
-      viewAgeMs: RATES_AGE_MS,
+      viewAgeMs: RATES_REFRESH_MS,
       read: (names, signal) => client.topics.rates({ connectionId, names }, { signal }),
       nameOf: ({ name }) => name,
     }),

@@ -17,20 +17,20 @@ export interface CrosshairProps {
 }
 
 /**
- * Draws a line at the sample that is nearest to the pointer, and shows the values of this sample. The chart below
- * does not render again.
+ * Draws a line at the sample that is nearest to the pointer, and shows the values of this sample. It is an overlay, so
+ * moving it does not re-render the chart.
  */
 export function Crosshair({ store, data, colors, range, timeZone }: CrosshairProps) {
   const pointedMs = useStore(store)
   const spanMs = range.toMs - range.fromMs
   const onPointerMove = (event: PointerEvent<HTMLDivElement>) => {
     const box = event.currentTarget.getBoundingClientRect()
-    const share = Math.min(1, Math.max(0, (event.clientX - box.left) / box.width))
-    store.set(range.fromMs + share * spanMs)
+    const fraction = Math.min(1, Math.max(0, (event.clientX - box.left) / box.width))
+    store.set(range.fromMs + fraction * spanMs)
   }
   const index = pointedMs === null ? -1 : nearestIndex(data.timesMs, pointedMs)
   const atMs = data.timesMs[index]
-  const share = atMs === undefined ? 0 : (atMs - range.fromMs) / spanMs
+  const fraction = atMs === undefined ? 0 : (atMs - range.fromMs) / spanMs
   return (
     <div
       className="crosshair-area"
@@ -38,20 +38,20 @@ export function Crosshair({ store, data, colors, range, timeZone }: CrosshairPro
       onPointerMove={onPointerMove}
       onPointerLeave={() => store.set(null)}
     >
-      {atMs !== undefined && share >= 0 && share <= 1 && (
+      {atMs !== undefined && fraction >= 0 && fraction <= 1 && (
         <div
           className="crosshair"
-          data-side={share > 0.5 ? 'left' : 'right'}
-          style={{ '--x': `${share * 100}%` } as CSSProperties}
+          data-side={fraction > 0.5 ? 'left' : 'right'}
+          style={{ '--x': `${fraction * 100}%` } as CSSProperties}
         >
           <div className="crosshair-values">
-            {data.series.map(({ name, values }, place) => {
+            {data.series.map(({ name, values }, seriesIndex) => {
               const value = values[index] ?? null
               return (
                 <div key={name}>
                   {data.series.length > 1 && (
                     <>
-                      <span className="series-color" style={{ background: colors[place] }} />
+                      <span className="series-color" style={{ background: colors[seriesIndex] }} />
                       {name}{' '}
                     </>
                   )}

@@ -76,8 +76,8 @@ function columnsOf(
       cell: (index) => <span className="mono">{formatDateTime(timesMs[index] ?? 0, timeZone)}</span>,
     },
     ...series.map(
-      ({ name, values }, place): Column<number> => ({
-        id: `series-${place}`,
+      ({ name, values }, seriesIndex): Column<number> => ({
+        id: `series-${seriesIndex}`,
         header: series.length === 1 ? capitalized(unit) : name,
         width: 130,
         isNumeric: true,

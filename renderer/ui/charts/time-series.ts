@@ -25,7 +25,7 @@ export interface PlotRow {
   readonly values: readonly (number | null)[]
 }
 
-/** Maximum number of separate lines. An extra line shows the sum of all other series. */
+/** Maximum number of separate lines. Any further series are summed into one extra line. */
 export const MAX_SERIES = 6
 
 /** Maximum number of drawn samples. Recharts takes 20 ms for 300 samples and 275 ms for 3 000 samples. */
@@ -60,8 +60,8 @@ function sumAt(series: readonly Series[], index: number): number | null {
 
 /**
  * Returns the rows for the chart. If there are more than `MAX_SAMPLES_DRAWN` samples, they are divided into periods
- * of equal length. For each period, the result has the minimum and the maximum of every series, and one unknown
- * value. If two samples are more than `gapMs` apart, a row without values interrupts the lines.
+ * of equal length. From each period, it keeps the minimum, the maximum and the first null of every series. If two
+ * samples are more than `gapMs` apart, a row without values interrupts the lines.
  */
 export function plotRows(data: TimeSeries, gapMs: number): readonly PlotRow[] {
   const { timesMs, series } = data

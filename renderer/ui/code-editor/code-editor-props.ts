@@ -1,6 +1,6 @@
 import type { Ref } from 'react'
 
-/** A part of the text, from `start` to before `end`. */
+/** A part of the text, from `start` (inclusive) to `end` (exclusive). */
 export interface TextRange {
   readonly start: number
   readonly end: number
@@ -35,12 +35,12 @@ export interface CodeEditorHandle {
 export interface CodeEditorProps {
   readonly ref?: Ref<CodeEditorHandle>
   readonly value: string
-  /** Undefined makes the editor read-only. */
+  /** Omit it to make the editor read-only. */
   readonly onChange?: (value: string) => void
   readonly language: 'json' | 'protobuf' | 'sql' | 'plaintext'
   /** The accessible name of the editor. */
   readonly label: string
-  /** Height in px. Undefined fills the parent element. */
+  /** Height in px. By default, the editor fills its parent element. */
   readonly height?: number
   readonly placeholder?: string
   readonly wrapsLines?: boolean
@@ -50,7 +50,7 @@ export interface CodeEditorProps {
   readonly onSelectionChange?: (selection: TextRange) => void
   /** A bar beside the line numbers marks the lines of this range. */
   readonly activeRange?: TextRange | undefined
-  /** Short texts at the end of the lines with these character offsets. */
+  /** Inline hints. Each is shown at the end of the line that contains its character offset. */
   readonly lineHints?: readonly { readonly offset: number; readonly text: string }[]
   /** Returns paragraphs of plain text about the word under the mouse pointer. */
   readonly describe?: (word: string) => readonly string[]
@@ -58,12 +58,15 @@ export interface CodeEditorProps {
   readonly problems?: readonly TextProblem[]
   /** Also shows the messages of the problems below their lines. */
   readonly hasProblemLines?: boolean
-  /** An earlier text. The editor marks added lines and shows removed lines. */
+  /** The text to diff against. The editor marks added lines and shows removed lines. */
   readonly earlierValue?: string | undefined
   /** Highlighted parts of the text, such as template expressions. */
   readonly highlights?: readonly TextRange[]
   /** A JSON schema. The editor uses it to complete names and values, and shows descriptions on hover. */
   readonly textSchema?: string | undefined
-  /** Returns the completion for a line and the cursor position in this line. Called after `{` and Ctrl+Space, and in SQL while the user types. */
+  /**
+   * Returns completion suggestions for the cursor position in a line. Triggered by `{` and Ctrl+Space, and in SQL by
+   * typing.
+   */
   readonly suggest?: (line: string, caret: number) => Suggestions | null
 }

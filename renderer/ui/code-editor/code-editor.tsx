@@ -6,7 +6,7 @@ import './code-editor.css'
 const LazyMonacoEditor = lazy(() => import('./monaco-editor.tsx'))
 
 /**
- * The Monaco editor. It is loaded when the first editor appears; the height does not change during this time. The Tab
+ * The Monaco editor. It loads lazily, behind a placeholder of the same height. The Tab
  * key moves the focus to the next element.
  */
 export function CodeEditor(props: CodeEditorProps) {

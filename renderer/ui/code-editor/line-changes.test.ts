@@ -19,7 +19,7 @@ describe('lineChanges', () => {
     })
   })
 
-  it('ignores a comma that a new last element requires', () => {
+  it('ignores the trailing comma that is added when a JSON element is appended', () => {
     expect(lineChanges('[\n  1\n]', '[\r\n  1,\r\n  2\r\n]')).toEqual({ added: [3], removed: [] })
   })
 
@@ -27,7 +27,7 @@ describe('lineChanges', () => {
     expect(lineChanges('a\nb', 'a\nb')).toEqual({ added: [], removed: [] })
   })
 
-  it('replaces the changed part of very long texts', () => {
+  it('treats the whole changed region as replaced if the texts are too long to diff', () => {
     const lines = (prefix: string) => Array.from({ length: 3_000 }, (_, index) => `${prefix}${index}`)
     const { added, removed } = lineChanges(
       ['same', ...lines('a')].join('\n'),

@@ -16,7 +16,7 @@ export interface LineChanges {
 /** Maximum size of the comparison table. With more changed lines, the whole changed part counts as replaced. */
 const MAX_CELLS = 4_000_000
 
-/** Ignores commas at the end of lines, because a new last element adds a comma to the line before it. */
+/** Ignores commas at the end of lines, because appending a JSON element adds a comma to the previous line. */
 export function lineChanges(before: string, after: string): LineChanges {
   const old = before.split(/\r\n|\r|\n/)
   const current = after.split(/\r\n|\r|\n/)

@@ -1,4 +1,4 @@
-/** Shows removed lines and messages between the lines of an editor. */
+/** Shows removed lines and error messages between the lines of an editor, as Monaco view zones. */
 import type * as monaco from 'monaco-editor/editor/editor.api'
 import { keyNames } from '../key-hint.tsx'
 import type { RemovedLines } from './line-changes.ts'

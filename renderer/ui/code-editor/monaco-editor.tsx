@@ -10,11 +10,11 @@ import { defineLoupeTheme } from './theme.ts'
 
 type Editor = ReturnType<ReturnType<typeof loadMonaco>['editor']['create']>
 
-/** The marks that depend on the props. */
+/** The decorations and view zones that are derived from the props. */
 interface Marks {
   readonly decorations: ReturnType<Editor['createDecorationsCollection']>
   readonly zones: LineZones
-  /** The changes since the earlier text, kept until one of the texts changes. */
+  /** The cached diff between `earlierValue` and `value`. */
   changes: { readonly before: string | undefined; readonly after: string; readonly lines: LineChanges }
 }
 

@@ -29,7 +29,7 @@ export function loadMonaco(): typeof monaco {
     })
     applyTextSchemas()
     registerCompletion(monaco)
-    // Monaco uses Ctrl+K as the first key of some commands. Without a command, the key opens the command palette.
+    // Monaco uses Ctrl+K as a chord prefix. Unbind it, so that the key opens Loupe's command palette.
     monaco.editor.addKeybindingRule({
       keybinding: monaco.KeyMod.CtrlCmd | monaco.KeyCode.KeyK,
       command: null,

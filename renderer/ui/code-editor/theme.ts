@@ -5,10 +5,10 @@ const BRACKET_COLORS = [
   'editorBracketHighlight.unexpectedBracket.foreground',
 ]
 
-/** Creates the `loupe` theme from the current tokens. Call it again when the colour scheme changes. */
+/** Creates the `loupe` theme from the current CSS variables. Call it again when the colour scheme changes. */
 export function defineLoupeTheme(editor: typeof monaco.editor): void {
   const isDark = document.documentElement.dataset['mantineColorScheme'] === 'dark'
-  const color = tokenReader()
+  const color = createColorResolver()
   const rule = (token: string, name: string) => ({ token, foreground: color(name).slice(1, 7) })
   editor.defineTheme('loupe', {
     base: isDark ? 'vs-dark' : 'vs',
@@ -39,7 +39,8 @@ export function defineLoupeTheme(editor: typeof monaco.editor): void {
       'editorCursor.foreground': color('--accent'),
       'editorIndentGuide.background1': color('--line'),
       'editorIndentGuide.activeBackground1': color('--line-strong'),
-      // Monaco always colours brackets by their depth, even if this option is off.
+      // Monaco always colours brackets by their depth, even if bracket colouring is turned off, so give all depths the
+      // same colour.
       ...Object.fromEntries(BRACKET_COLORS.map((name) => [name, color('--code-punctuation')])),
       'editorBracketMatch.border': color('--line-control'),
       'editorBracketMatch.background': '#00000000',
@@ -68,10 +69,10 @@ export function defineLoupeTheme(editor: typeof monaco.editor): void {
 }
 
 /**
- * Returns a function that returns the colour of a CSS variable in hex, as Monaco requires. It draws a pixel to find the
- * colour.
+ * Returns a function that resolves a CSS colour variable to hex, as Monaco requires. It draws the colour on a canvas
+ * and reads the pixel back.
  */
-function tokenReader(): (name: string) => string {
+function createColorResolver(): (name: string) => string {
   const probe = document.createElement('span')
   const canvas = document.createElement('canvas')
   canvas.width = 1

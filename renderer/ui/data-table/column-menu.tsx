@@ -2,23 +2,23 @@ import { Columns3 } from 'lucide-react'
 import { Button } from '../button.tsx'
 import { MenuButton, type MenuEntry } from '../menu.tsx'
 import { type Column, DEFAULT_LAYOUT, isVisible } from './columns.ts'
-import type { TableMemory } from './use-column-layout.ts'
+import type { TablePreferences } from './use-table-preferences.ts'
 
 /** Menu entries that show and hide columns. */
 export function columnEntries<Row>(
   columns: readonly Column<Row>[],
-  memory: TableMemory,
+  preferences: TablePreferences,
 ): readonly MenuEntry[] {
   const choices = columns
     .filter((column) => column.isPinned !== true)
     .map((column): MenuEntry => {
-      const isChecked = isVisible(column, memory.layout)
+      const isChecked = isVisible(column, preferences.layout)
       return {
         id: column.id,
         label: column.header,
         isChecked,
         onSelect: () =>
-          memory.setLayout((layout) => ({
+          preferences.setLayout((layout) => ({
             ...layout,
             visibility: { ...layout.visibility, [column.id]: !isChecked },
           })),
@@ -28,16 +28,20 @@ export function columnEntries<Row>(
     { caption: 'Columns' },
     ...choices,
     'divider',
-    { id: 'reset', label: 'Reset columns', onSelect: () => memory.setLayout(() => DEFAULT_LAYOUT) },
+    { id: 'reset', label: 'Reset columns', onSelect: () => preferences.setLayout(() => DEFAULT_LAYOUT) },
   ]
 }
 
 export function ColumnsButton<Row>(props: {
   readonly columns: readonly Column<Row>[]
-  readonly memory: TableMemory
+  readonly preferences: TablePreferences
 }) {
   return (
-    <MenuButton entries={columnEntries(props.columns, props.memory)} position="bottom-end" label="Columns">
+    <MenuButton
+      entries={columnEntries(props.columns, props.preferences)}
+      position="bottom-end"
+      label="Columns"
+    >
       <Button icon={<Columns3 size={14} aria-hidden="true" />}>Columns</Button>
     </MenuButton>
   )

@@ -1,6 +1,6 @@
 import type { ReactNode } from 'react'
 
-/** The value by which a column is sorted. Null is last in both directions. */
+/** The value by which a column is sorted. Null always sorts last. */
 export type SortValue = string | number | null
 
 export interface Column<Row> {

@@ -1,6 +1,6 @@
 /**
- * The table of all screens: virtualized and sortable, with keyboard navigation, row menus, and columns that the user
- * can resize and hide. The grid element keeps the focus and reports the active row through
+ * The table component that every page uses: virtualized and sortable, with keyboard navigation, row menus, and columns
+ * that the user can resize and hide. The grid element keeps the focus and reports the active row through
  * aria-activedescendant, because rows are added and removed while scrolling.
  */
 import {
@@ -27,9 +27,9 @@ import { TableBody } from './table-body.tsx'
 import { TableHeader } from './table-header.tsx'
 import type { RowActions, RowTone } from './table-row.tsx'
 import { TableSkeleton } from './table-skeleton.tsx'
-import { type TableMemory, useTableMemory } from './use-column-layout.ts'
 import { gridKeyHandler } from './use-grid-keys.ts'
 import { type Selection, useGridRows, useVisibleRows } from './use-grid-rows.ts'
+import { type TablePreferences, useTablePreferences } from './use-table-preferences.ts'
 import './data-table.css'
 
 export interface DataTableHandle {
@@ -45,7 +45,8 @@ export interface DataTableProps<Row> {
   readonly label: string
   readonly rows: readonly Row[]
   /**
-   * True if the rows are already sorted by `memory.sort`. A list with a filter sorts all rows before it filters them.
+   * True if the rows are already sorted by `preferences.sort`. Filtered lists set this, because they sort before they
+   * filter.
    */
   readonly isSorted?: boolean
   readonly rowKey: (row: Row) => string
@@ -53,8 +54,8 @@ export interface DataTableProps<Row> {
   /** Widths, visibility and sort order are stored under this key. */
   readonly storageKey: string
   readonly defaultSort?: Sort
-  /** Set it if a `ColumnsButton` uses the same layout. */
-  readonly memory?: TableMemory
+  /** The saved column layout and sort order. Pass it to share them with a `ColumnsButton`. */
+  readonly preferences?: TablePreferences
   /** Called after Enter or a double click. */
   readonly onOpen?: (row: Row) => void
   /** Called when the user presses Space. */
@@ -66,9 +67,12 @@ export interface DataTableProps<Row> {
   readonly selection?: Selection
   /** The text that Ctrl/Cmd-C copies; the row key by default. */
   readonly copyText?: (row: Row) => string
-  /** Background of special rows. A cell must name the reason too. */
+  /** Returns a row's background colour. Do not rely on colour alone: show the state as text in a cell too. */
   readonly rowTone?: (row: Row) => RowTone | undefined
-  /** Consecutive rows with the same text get one heading. Screen readers skip it, so a cell must contain the same fact. */
+  /**
+   * Returns a row's group heading. Consecutive rows with the same heading are grouped. Screen readers skip headings, so
+   * a cell must contain the same information.
+   */
   readonly headingOf?: (row: Row) => string
   /** Speeds up scrolling with the mouse: new rows reuse the components of removed rows. The cells must have no state. */
   readonly reusesRows?: boolean
@@ -100,9 +104,9 @@ const NO_KEYS: ReadonlySet<string> = new Set()
 
 export function DataTable<Row>(props: DataTableProps<Row>) {
   const { rows, rowKey, columns, selection } = props
-  const defaultMemory = useTableMemory(props.storageKey, props.defaultSort ?? null)
-  const memory = props.memory ?? defaultMemory
-  const { layout, sort } = memory
+  const defaultPreferences = useTablePreferences(props.storageKey, props.defaultSort ?? null)
+  const preferences = props.preferences ?? defaultPreferences
+  const { layout, sort } = preferences
   const scroller = useRef<HTMLDivElement>(null)
   const [menu, setMenu] = useState<OpenMenu | null>(null)
   const id = useId()
@@ -168,17 +172,18 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
     onCopy: withRow((row) => void copyText(props.copyText?.(row) ?? rowKey(row))),
   })
   const onFocus = (event: FocusEvent<HTMLDivElement>) => {
-    const isOwn = event.target === event.currentTarget
-    if (isOwn && activeIndex < 0 && event.currentTarget.matches(':focus-visible')) activate(0)
+    const isGridFocused = event.target === event.currentTarget
+    if (isGridFocused && activeIndex < 0 && event.currentTarget.matches(':focus-visible')) activate(0)
   }
-  const replacement = props.error ?? (props.isLoading !== true && rows.length === 0 ? props.empty : undefined)
+  const errorOrEmptyState =
+    props.error ?? (props.isLoading !== true && rows.length === 0 ? props.empty : undefined)
   const isActiveRendered = items.some((item) => item.index === activeIndex)
 
   return (
     <div className="table-frame">
       <div
         ref={scroller}
-        className={replacement === undefined ? 'table' : 'table table--replaced'}
+        className={errorOrEmptyState === undefined ? 'table' : 'table table--replaced'}
         role="grid"
         aria-label={props.label}
         aria-rowcount={sorted.length + 1}
@@ -196,21 +201,23 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
         <TableHeader
           columns={shownColumns}
           sort={sort}
-          onSort={memory.setSort}
-          onResize={(columnId, width) => memory.setLayout((current) => withWidth(current, columnId, width))}
+          onSort={preferences.setSort}
+          onResize={(columnId, width) =>
+            preferences.setLayout((current) => withWidth(current, columnId, width))
+          }
           selectAll={
             selection === undefined ? null : <SelectAll selection={selection} rows={sorted} rowKey={rowKey} />
           }
           onContextMenu={(event) => {
             event.preventDefault()
             const at = { x: event.clientX, y: event.clientY }
-            setMenu({ at, entries: columnEntries(columns, memory), label: 'Columns' })
+            setMenu({ at, entries: columnEntries(columns, preferences), label: 'Columns' })
           }}
         />
-        {replacement === undefined && props.isLoading === true && (
+        {errorOrEmptyState === undefined && props.isLoading === true && (
           <TableSkeleton columns={shownColumns} hasSelection={selection !== undefined} />
         )}
-        {replacement === undefined && props.isLoading !== true && (
+        {errorOrEmptyState === undefined && props.isLoading !== true && (
           <TableBody
             id={id}
             grid={grid}
@@ -224,7 +231,7 @@ export function DataTable<Row>(props: DataTableProps<Row>) {
           />
         )}
       </div>
-      {replacement !== undefined && <div className="table-replacement">{replacement}</div>}
+      {errorOrEmptyState !== undefined && <div className="table-replacement">{errorOrEmptyState}</div>}
       {props.footer !== undefined && <div className="table-footer">{props.footer}</div>}
       <ContextMenu
         at={menu?.at ?? null}
@@ -271,17 +278,17 @@ function useRowActions<Row>({ grid, scroller, hasSelection, onOpen, openMenu }: 
       click: (index, event) => {
         if (event.shiftKey && hasSelection) grid.extendTo(index)
         else if ((event.ctrlKey || event.metaKey) && hasSelection) grid.toggle(index)
-        grid.point(index)
+        grid.setActive(index)
       },
       open: grid.withRow(onOpen),
       toggle: (index) => {
         grid.toggle(index)
-        // After a click on a check box, the keyboard controls the grid again.
+        // Return the focus from the check box to the grid, so that keyboard navigation keeps working.
         scroller.current?.focus({ preventScroll: true })
       },
       menu: (index, event) => {
         event.preventDefault()
-        grid.point(index)
+        grid.setActive(index)
         const at = { x: event.clientX, y: event.clientY }
         openMenu(index, at, placeOf(event.target, at))
       },

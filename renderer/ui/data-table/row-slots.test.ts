@@ -15,7 +15,7 @@ it('gives the elements of removed rows to new rows, and restores the order after
   expect(render('cde', false)).toBe('c2 d0 e1')
 })
 
-it('creates elements for new rows if it must not reuse them', () => {
+it('creates elements for new rows if reuse is off', () => {
   const render = slotsAsText()
   render('ab', false)
   expect(render('cb', false)).toBe('c2 b1')

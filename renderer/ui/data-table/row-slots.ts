@@ -1,4 +1,4 @@
-/** The React key of each rendered row by its row key, in the order of the elements. */
+/** Maps each row key to its React key (its slot), in DOM order. */
 export type RowSlots = ReadonlyMap<string, number>
 
 /**

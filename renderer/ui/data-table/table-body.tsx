@@ -36,7 +36,7 @@ export function TableBody<Row>(props: TableBodyProps<Row>) {
     const row = sorted[index]
     if (row === undefined) continue
     const key = props.rowKey(row)
-    // A repeated key must not hide a row.
+    // Make duplicate keys unique, so that no row is lost.
     rendered.set(rendered.has(key) ? `${key}\n${index}` : key, {
       row,
       index,

@@ -24,7 +24,7 @@ export function gridKeyHandler(options: GridKeysOptions): (event: KeyboardEvent)
   return (event) => {
     if (event.target !== event.currentTarget) return
     const isHandled = moveByKey(event, options) || actByKey(event, options)
-    // The global keyboard shortcuts ignore events with a prevented default action.
+    // Preventing the default also stops the global keyboard shortcuts from handling the key.
     if (isHandled) event.preventDefault()
   }
 }

@@ -54,7 +54,7 @@ export function useGridRows<Row>(options: GridRowsOptions<Row>) {
       const row = sorted[index]
       if (row !== undefined) action?.(row)
     }
-  const point = withRow((row) => {
+  const setActive = withRow((row) => {
     setActiveKey(rowKey(row))
     options.onActiveChange?.(row)
   })
@@ -64,14 +64,14 @@ export function useGridRows<Row>(options: GridRowsOptions<Row>) {
     virtualizer,
     headings,
     rowHeight,
-    /** Number of visible rows, minus an overlap of two. */
+    /** Rows that Page Up and Page Down move: the visible rows, minus an overlap of two. */
     pageSize: Math.max(1, Math.floor((virtualizer.scrollRect?.height ?? 400) / rowHeight) - 2),
     withRow,
     /** Makes a row active and does not scroll. */
-    point,
+    setActive,
     /** Makes a row active and scrolls to it. Used for the keyboard. */
     activate: (index: number) => {
-      point(index)
+      setActive(index)
       virtualizer.scrollToIndex(index, { align: 'auto' })
     },
     toggle: withRow((row) => {
@@ -95,7 +95,7 @@ export function useGridRows<Row>(options: GridRowsOptions<Row>) {
 
 const NO_HEADINGS: ReadonlyMap<number, string> = new Map()
 
-/** Returns the headings by the index of the row below them. */
+/** Maps the index of each group's first row to the group's heading. */
 function headingsOf<Row>(
   rows: readonly Row[],
   headingOf: ((row: Row) => string) | undefined,

@@ -2,8 +2,8 @@ import { useMemo, useState } from 'react'
 import { type Column, type Sort, type SortValue, sortOrder } from './columns.ts'
 
 /**
- * Returns a sorted copy of the rows. Comparing 10,000 names takes longer than a frame, so the previous order is used
- * again while the sorted values are the same.
+ * Returns a sorted copy of the rows. Comparing 10,000 names takes longer than a frame, so the previous order is reused
+ * while the sort keys are unchanged.
  */
 export function useSortedRows<Row>(
   rows: readonly Row[],
@@ -20,7 +20,7 @@ type SortRows<Row> = (
   sort: Sort | null,
 ) => readonly Row[]
 
-/** Returns a function that sorts rows and reuses the previous order while the sorted values are the same. */
+/** Returns a function that sorts rows and reuses the previous order while the sort keys are unchanged. */
 export function createRowSorter<Row>(): SortRows<Row> {
   let lastSort: { readonly values: readonly SortValue[]; readonly isDescending: boolean } | null = null
   let order: readonly number[] = []

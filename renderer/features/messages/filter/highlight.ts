@@ -55,14 +55,14 @@ function sourceOf({ operator, value }: Condition, isCaseSensitive: boolean): rea
   if (value === '') return []
   if (operator === 'contains' || operator === 'equals')
     return [escapedTextPattern(value, isCaseSensitive) ?? escapePattern(value)]
-  return operator === 'matches' && isFast(value) ? [`(?:${value})`] : []
+  return operator === 'matches' && isSafePattern(value) ? [`(?:${value})`] : []
 }
 
 /**
- * Whether the pattern has no nested repetition. Nested repetitions can take exponential time, and the UI thread has no
- * time limit.
+ * Returns true if the pattern has at most one quantifier. More quantifiers can cause catastrophic backtracking, which
+ * would freeze the UI.
  */
-function isFast(pattern: string): boolean {
+function isSafePattern(pattern: string): boolean {
   return (pattern.match(/[*+{]/g) ?? []).length <= 1
 }
 
@@ -71,17 +71,17 @@ function escapePattern(text: string): string {
 }
 
 /** Maximum number of characters between a match and the start of its JSON property. */
-const MAX_LEAD = 48
+const MAX_CHARS_BEFORE_MATCH = 48
 
 /**
- * Returns the start of a preview that shows the match near its beginning. This is the start of the JSON property, or a
- * few characters before the match.
+ * Returns the index at which a cell's text should start so that the match is visible: the start of the enclosing JSON
+ * property, or a few characters before the match.
  */
 export function previewStart(text: string, match: Match | undefined): number {
   if (match === undefined) return 0
-  const leadStart = Math.max(0, match.start - MAX_LEAD)
-  const lead = text.slice(leadStart, match.start)
-  const property = Math.max(lead.lastIndexOf(',"'), lead.lastIndexOf('{"'))
-  if (property >= 0) return leadStart + property + 1 <= 1 ? 0 : leadStart + property + 1
-  return leadStart === 0 ? 0 : match.start - MAX_LEAD / 4
+  const lookbackStart = Math.max(0, match.start - MAX_CHARS_BEFORE_MATCH)
+  const textBeforeMatch = text.slice(lookbackStart, match.start)
+  const property = Math.max(textBeforeMatch.lastIndexOf(',"'), textBeforeMatch.lastIndexOf('{"'))
+  if (property >= 0) return lookbackStart + property + 1 <= 1 ? 0 : lookbackStart + property + 1
+  return lookbackStart === 0 ? 0 : match.start - MAX_CHARS_BEFORE_MATCH / 4
 }

@@ -16,36 +16,38 @@ export interface PreviewTextProps {
 /** A key or value on one line. It starts near the first match, so that the match is visible. */
 export const PreviewText = memo(function PreviewText({ payload, part, highlight }: PreviewTextProps) {
   const { kind, isTruncated } = payload
-  if (kind === 'null') return <Word>{part === 'key' ? 'null' : 'tombstone'}</Word>
-  if (kind === 'empty') return <Word>empty</Word>
-  const matchesInStart = highlight(payload.text, part)
-  const excerpt = matchesInStart.length === 0 ? payload.excerpt : undefined
+  if (kind === 'null') return <Placeholder>{part === 'key' ? 'null' : 'tombstone'}</Placeholder>
+  if (kind === 'empty') return <Placeholder>empty</Placeholder>
+  const matchesInPreview = highlight(payload.text, part)
+  const excerpt = matchesInPreview.length === 0 ? payload.excerpt : undefined
   const isExcerpt = excerpt !== undefined
   const text = excerpt ?? payload.text
-  const matches = isExcerpt ? highlight(text, part) : matchesInStart
+  const matches = isExcerpt ? highlight(text, part) : matchesInPreview
   const start = previewStart(text, matches[0])
   const end = Math.min(text.length, start + MAX_CELL_CHARACTERS)
   const isCut = end < text.length || (isTruncated && !isExcerpt)
   return (
     <span className="preview mono truncate" title={payload.undecodedReason}>
-      {kind === 'binary' && <Word>{payload.undecodedReason === undefined ? 'binary ' : 'not decoded '}</Word>}
-      {(start > 0 || isExcerpt) && <Word>…</Word>}
-      {/* Menus use this offset to find the JSON field at the pointer. The offset of an excerpt is unknown. */}
+      {kind === 'binary' && (
+        <Placeholder>{payload.undecodedReason === undefined ? 'binary ' : 'not decoded '}</Placeholder>
+      )}
+      {(start > 0 || isExcerpt) && <Placeholder>…</Placeholder>}
+      {/* The context menu finds the clicked JSON field from this index. An excerpt has no known index. */}
       <span data-start={isExcerpt ? undefined : start}>
         {renderWithMatches(text, { start, end }, { matches, isJson: kind === 'json' })}
       </span>
-      {isCut && <Word>…</Word>}
+      {isCut && <Placeholder>…</Placeholder>}
     </span>
   )
 })
 
-function Word({ children }: { readonly children: ReactNode }) {
+function Placeholder({ children }: { readonly children: ReactNode }) {
   return <span className="payload-word">{children}</span>
 }
 
 /**
- * Marks the matches in the text and shows the punctuation of JSON in grey. The length of the text does not change,
- * because menus find JSON fields by their offset.
+ * Marks the matches in the text and shows the punctuation of JSON in grey. The length of the text must not change,
+ * because the context menu finds JSON fields by character index.
  */
 function renderWithMatches(
   text: string,
@@ -71,7 +73,7 @@ function renderPlainText(text: string, { start, end }: Match, isJson: boolean): 
   let at = 0
   for (const { index, 0: punctuation } of part.matchAll(PUNCTUATION)) {
     if (index > at) nodes.push(part.slice(at, index))
-    // The key does not depend on the text, so that a reused row keeps its elements.
+    // The React key does not depend on the text, so that a reused row keeps its elements.
     nodes.push(<i key={`${start}-${nodes.length}`}>{punctuation}</i>)
     at = index + punctuation.length
   }

@@ -39,7 +39,7 @@ export function changeBetween(before: PayloadPreview | null, after: PayloadPrevi
   return fields.length === 0 ? { type: 'same' } : { type: 'fields', fields }
 }
 
-/** Returns the values of a JSON document by path. Numbers keep all digits, and an array is one value. */
+/** Returns the values of a JSON document by path. Numbers keep all digits, and arrays are not split into elements. */
 function fieldsOf(text: string): ReadonlyMap<string, string> {
   const fields = new Map<string, string>()
   collect(text, { span: jsonRoot(text), path: [] }, fields)

@@ -10,7 +10,7 @@ import { type Change, changeBetween, type FieldChange } from './field-changes.ts
 import { useKeyHistory } from './use-key-history.ts'
 import './key-history.css'
 
-/** Reads the records when it is rendered. This can take long in a large partition. */
+/** Starts a scan when it mounts, which can be slow in a large partition. */
 export function KeyHistory({ record }: { readonly record: RecordDetail }) {
   const { rows, state, error, hasMore } = useKeyHistory(record)
   const { select } = useFilterActions()
@@ -56,22 +56,27 @@ export function KeyHistory({ record }: { readonly record: RecordDetail }) {
 function changeOf(
   rows: readonly RecordPreview[],
   index: number,
-  { isFirstKnown }: { readonly isFirstKnown: boolean },
+  { isFirstKnown: hasOldestRecord }: { readonly isFirstKnown: boolean },
 ): Change | null {
   const row = rows[index]
   const before = rows[index + 1]
-  if (row === undefined || (before === undefined && !isFirstKnown)) return null
+  if (row === undefined || (before === undefined && !hasOldestRecord)) return null
   return changeBetween(before?.value ?? null, row.value)
 }
 
-const WORDS = { deleted: 'deleted', created: 'created', replaced: 'replaced', same: 'no change' } as const
+const CHANGE_LABELS = {
+  deleted: 'deleted',
+  created: 'created',
+  replaced: 'replaced',
+  same: 'no change',
+} as const
 
-/** Maximum number of fields that are named. The other fields are counted. */
+/** Maximum number of changed fields to list. The rest appear as a count. */
 const MAX_FIELDS = 3
 
 function ChangeText({ change }: { readonly change: Change | null }) {
   if (change === null) return null
-  if (change.type !== 'fields') return <span className="payload-word">{WORDS[change.type]}</span>
+  if (change.type !== 'fields') return <span className="payload-word">{CHANGE_LABELS[change.type]}</span>
   const moreCount = change.fields.length - MAX_FIELDS
   return (
     <span className="key-history-fields">

@@ -17,13 +17,16 @@ export interface KeyHistoryState {
   readonly hasMore: boolean
 }
 
-const START: KeyHistoryState = { rows: [], state: 'reading', error: null, hasMore: false }
+const INITIAL_STATE: KeyHistoryState = { rows: [], state: 'reading', error: null, hasMore: false }
 
-/** Reads the records that have the same key as this record. Reads only its partition, which has all of them. */
+/**
+ * Reads the records that have the same key as this record. Scans only the record's partition, because the same key
+ * normally maps to the same partition.
+ */
 export function useKeyHistory({ topic, partition, key }: Pick<RecordDetail, 'topic' | 'partition' | 'key'>) {
   const client = useClient()
   const connectionId = useConnectionId()
-  const [history, setHistory] = useState(START)
+  const [history, setHistory] = useState(INITIAL_STATE)
   const { formats } = useFilterActions()
   const text = key.text ?? ''
   useEffect(() => {
@@ -56,7 +59,7 @@ export function useKeyHistory({ topic, partition, key }: Pick<RecordDetail, 'top
           show((current) => ({ ...current, state: 'ended', hasMore: event.reason === 'limit' }))
       }
     }
-    setHistory(START)
+    setHistory(INITIAL_STATE)
     read().catch((cause: unknown) => {
       const error = cause instanceof AppError ? cause : new AppError('internal', 'Reading failed.', { cause })
       show((current) => ({ ...current, state: 'failed', error }))

@@ -17,7 +17,7 @@ describe('hex rows', () => {
     expect(rows[1]?.ascii).toBe('9')
   })
 
-  it('do not exist for an empty payload', () => {
+  it('are empty for an empty payload', () => {
     expect(hexRows(new Uint8Array())).toEqual([])
   })
 

@@ -9,7 +9,7 @@ it('lineStarts returns the start of every line', () => {
   expect(linesOf('')).toEqual([''])
 })
 
-it('lineStarts splits long lines between two characters', () => {
+it('lineStarts splits long lines without breaking a surrogate pair', () => {
   const text = `${'x'.repeat(399)}😀${'y'.repeat(500)}\nend`
   const lines = linesOf(text)
   expect(lines.join('')).toBe(text)

@@ -1,4 +1,7 @@
-/** Returns the start index of each line. Lines with more than `maxCharacters` are split between two characters. */
+/**
+ * Returns the start index of each line. Lines longer than `maxCharacters` are wrapped, but never inside a surrogate
+ * pair.
+ */
 export function lineStarts(text: string, maxCharacters: number): readonly number[] {
   const starts: number[] = []
   let start = 0

@@ -24,13 +24,13 @@ const LINE_HEIGHT = 18
 export interface PayloadViewProps {
   readonly payload: Payload
   /** `key`, `value` or `header x`; used in button labels and the file name. */
-  readonly what: string
+  readonly partLabel: string
   readonly fileName: string
   /** Replaces the buttons to copy and save. */
   readonly actions?: ReactNode
 }
 
-export function PayloadView({ payload, what, fileName, actions }: PayloadViewProps) {
+export function PayloadView({ payload, partLabel, fileName, actions }: PayloadViewProps) {
   const [chosen, setChosen] = useState<View | null>(null)
   // Large payloads are rendered line by line, and as a tree only on request, because parsing takes time.
   const isLarge = payload.sizeBytes > MAX_WHOLE_VALUE_BYTES
@@ -45,7 +45,7 @@ export function PayloadView({ payload, what, fileName, actions }: PayloadViewPro
             {actions}
           </div>
         )}
-        <EmptyPayload kind={payload.kind} what={what} />
+        <EmptyPayload kind={payload.kind} partLabel={partLabel} />
       </div>
     )
   }
@@ -58,7 +58,7 @@ export function PayloadView({ payload, what, fileName, actions }: PayloadViewPro
     <div className="payload-view">
       <div className="payload-view-bar">
         <Segmented
-          label={`View of the ${what}`}
+          label={`View of the ${partLabel}`}
           value={view}
           options={views.map((value) => ({ value, label: VIEW_LABELS[value] }))}
           onChange={setChosen}
@@ -71,32 +71,32 @@ export function PayloadView({ payload, what, fileName, actions }: PayloadViewPro
         <span className="fill" />
         {actions ?? (
           <>
-            <CopyButton what={what} text={payload.text ?? payload.base64 ?? ''} />
+            <CopyButton what={partLabel} text={payload.text ?? payload.base64 ?? ''} />
             <IconButton
-              label={`Save the ${what} to a file`}
+              label={`Save the ${partLabel} to a file`}
               icon={<Download size={13} />}
               onClick={() => savePayload(payload, fileName)}
             />
           </>
         )}
       </div>
-      <PayloadBody payload={payload} view={view} what={what} isLarge={isLarge} />
+      <PayloadBody payload={payload} view={view} partLabel={partLabel} isLarge={isLarge} />
     </div>
   )
 }
 
 const VIEW_LABELS: Readonly<Record<View, string>> = { tree: 'Tree', text: 'Text', hex: 'Hex' }
 
-function EmptyPayload({ kind, what }: { readonly kind: 'null' | 'empty'; readonly what: string }) {
+function EmptyPayload({ kind, partLabel }: { readonly kind: 'null' | 'empty'; readonly partLabel: string }) {
   return (
     <p className="payload-view-empty">
       <PayloadText kind={kind} text="" />{' '}
       <span className="muted">
         {kind === 'empty'
-          ? `The ${what} is empty (0 bytes).`
-          : what === 'value'
+          ? `The ${partLabel} is empty (0 bytes).`
+          : partLabel === 'value'
             ? 'Tombstone: deletes the key in a compacted topic.'
-            : `The ${what} is null.`}
+            : `The ${partLabel} is null.`}
       </span>
     </p>
   )
@@ -105,16 +105,16 @@ function EmptyPayload({ kind, what }: { readonly kind: 'null' | 'empty'; readonl
 interface PayloadBodyProps {
   readonly payload: Payload
   readonly view: View
-  readonly what: string
+  readonly partLabel: string
   readonly isLarge: boolean
 }
 
-function PayloadBody({ payload, view, what, isLarge }: PayloadBodyProps) {
+function PayloadBody({ payload, view, partLabel, isLarge }: PayloadBodyProps) {
   if (view === 'hex') {
     return (
       <>
         {payload.undecodedReason !== null && <p className="muted">{payload.undecodedReason}</p>}
-        <HexView payload={payload} what={what} />
+        <HexView payload={payload} partLabel={partLabel} />
       </>
     )
   }
@@ -123,10 +123,14 @@ function PayloadBody({ payload, view, what, isLarge }: PayloadBodyProps) {
     return (
       <JsonTree
         text={text}
-        {...(what === 'value' ? { actions: fieldActions, renderScalar: markMatches } : {})}
+        {...(partLabel === 'value' ? { actions: fieldActions, renderScalar: markMatches } : {})}
       />
     )
-  return isLarge ? <LongText text={text} what={what} /> : <ShortText payload={payload} text={text} />
+  return isLarge ? (
+    <LongText text={text} partLabel={partLabel} />
+  ) : (
+    <ShortText payload={payload} text={text} />
+  )
 }
 
 const markMatches = (source: string) => <Marked text={source} />
@@ -164,19 +168,19 @@ const CHARACTER_WIDTH = 6.6
 const LINE_PADDING = 34
 const MIN_LINE_CHARACTERS = 20
 
-/** A large text, with line breaks where the panel ends. */
-function LongText({ text, what }: { readonly text: string; readonly what: string }) {
-  const [host, setHost] = useState<HTMLDivElement | null>(null)
-  const width = useWidth(host)
+/** Renders a large text as a virtual list, wrapped to the width of the panel. */
+function LongText({ text, partLabel }: { readonly text: string; readonly partLabel: string }) {
+  const [container, setContainer] = useState<HTMLDivElement | null>(null)
+  const width = useWidth(container)
   const maxCharacters = Math.max(MIN_LINE_CHARACTERS, Math.floor((width - LINE_PADDING) / CHARACTER_WIDTH))
   const lines = useMemo(
     () => (width === 0 ? [] : lineStarts(text, maxCharacters)),
     [text, width, maxCharacters],
   )
   return (
-    <div ref={setHost} className="payload-view-lines">
+    <div ref={setContainer} className="payload-view-lines">
       <VirtualList
-        label={`Text of the ${what}`}
+        label={`Text of the ${partLabel}`}
         items={lines}
         rowHeight={LINE_HEIGHT}
         keyOf={(start) => start}
@@ -204,18 +208,18 @@ function useWidth(element: HTMLElement | null): number {
   return width
 }
 
-function HexView({ payload, what }: { readonly payload: Payload; readonly what: string }) {
+function HexView({ payload, partLabel }: { readonly payload: Payload; readonly partLabel: string }) {
   const base64 = payload.base64 ?? ''
   const sizeBytes = payload.isPartial === true ? (base64.length / 4) * 3 : payload.sizeBytes
-  const [host, setHost] = useState<HTMLDivElement | null>(null)
-  const width = useWidth(host)
+  const [container, setContainer] = useState<HTMLDivElement | null>(null)
+  const width = useWidth(container)
   const perRow = width >= FULL_HEX_WIDTH ? BYTES_PER_ROW : BYTES_PER_ROW / 2
   const rows = useMemo(() => hexRowStarts(sizeBytes, perRow), [sizeBytes, perRow])
   return (
-    <div ref={setHost} className="payload-view-lines">
+    <div ref={setContainer} className="payload-view-lines">
       {width > 0 && (
         <VirtualList
-          label={`Bytes of the ${what}`}
+          label={`Bytes of the ${partLabel}`}
           items={rows}
           rowHeight={LINE_HEIGHT}
           keyOf={(start) => start}

@@ -16,13 +16,13 @@ export interface RecordFactsProps {
 /** Everything about a record except its value. */
 export function RecordFacts({ record, fileName }: RecordFactsProps) {
   const { key, value, producerId } = record
-  const [hasHistory, setHasHistory] = useState(false)
+  const [showsHistory, setShowsHistory] = useState(false)
   return (
     <div className="record-facts">
       <dl>
-        <PayloadFact label="Key" payload={key} what="key" fileName={`${fileName}-key`}>
-          {key.text !== null && key.text !== '' && !hasHistory && (
-            <button type="button" className="record-link" onClick={() => setHasHistory(true)}>
+        <PayloadFact label="Key" payload={key} partLabel="key" fileName={`${fileName}-key`}>
+          {key.text !== null && key.text !== '' && !showsHistory && (
+            <button type="button" className="record-link" onClick={() => setShowsHistory(true)}>
               Records with this key
             </button>
           )}
@@ -30,14 +30,14 @@ export function RecordFacts({ record, fileName }: RecordFactsProps) {
         <Fact label={record.timestampType === 'createTime' ? 'Created' : 'Appended'}>
           <Timestamp ms={record.timestampMs} form="full" />
         </Fact>
-        {/* Header names can repeat, so the index is the key. */}
+        {/* Header names can repeat, so the React key is the index. */}
         {record.headers.map((header, index) => (
           <PayloadFact
             key={index}
             label="Header"
             name={header.key}
             payload={header.value}
-            what={`header ${header.key}`}
+            partLabel={`header ${header.key}`}
             fileName={`${fileName}-header-${index}`}
           />
         ))}
@@ -54,7 +54,7 @@ export function RecordFacts({ record, fileName }: RecordFactsProps) {
         </Fact>
         <Fact label="Leader epoch">{record.leaderEpoch}</Fact>
       </dl>
-      {hasHistory && <KeyHistory record={record} />}
+      {showsHistory && <KeyHistory record={record} />}
     </div>
   )
 }
@@ -131,14 +131,14 @@ interface PayloadFactProps {
   /** The name of a header. */
   readonly name?: string
   readonly payload: Payload
-  readonly what: string
+  readonly partLabel: string
   readonly fileName: string
   /** A link next to the payload. */
   readonly children?: ReactNode
 }
 
 /** Shows the beginning of a key or header. A click shows the complete text, with buttons to copy and save it. */
-function PayloadFact({ label, name, payload, what, fileName, children }: PayloadFactProps) {
+function PayloadFact({ label, name, payload, partLabel, fileName, children }: PayloadFactProps) {
   const [isOpen, setOpen] = useState(false)
   return (
     <Fact label={label}>
@@ -146,14 +146,14 @@ function PayloadFact({ label, name, payload, what, fileName, children }: Payload
         type="button"
         className="record-payload"
         aria-expanded={isOpen}
-        title={`Show the complete ${what}`}
+        title={`Show the complete ${partLabel}`}
         onClick={() => setOpen(!isOpen)}
       >
         {name !== undefined && <span className="json-key mono">{name}: </span>}
         <PayloadStart payload={payload} />
       </button>
       {children}
-      {isOpen && <PayloadView payload={payload} what={what} fileName={fileName} />}
+      {isOpen && <PayloadView payload={payload} partLabel={partLabel} fileName={fileName} />}
     </Fact>
   )
 }

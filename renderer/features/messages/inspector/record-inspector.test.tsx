@@ -99,7 +99,7 @@ describe('the record inspector', () => {
     expect(onEditAsNew.mock.lastCall?.[0].value.text === parts.join('')).toBe(true)
   })
 
-  it('loads a very large value completely only on request, and keeps its beginning after an error', async () => {
+  it('loads the rest of a very large value only on request, and still shows the beginning if that fails', async () => {
     const start: Payload = {
       ...payload('text', 'first', btoa('first')),
       sizeBytes: 100_000_000,

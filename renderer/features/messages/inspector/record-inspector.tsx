@@ -46,8 +46,11 @@ export function RecordInspector({ topic, row, onEditAsNew }: RecordInspectorProp
   )
 }
 
-/** Larger values are loaded completely only on request, because the UI needs several times their size in memory. */
-const MAX_AUTOMATIC_BYTES = MAX_VALUE_BYTES
+/**
+ * Above this size, the full value is loaded only on request, because displaying it takes several times its size in
+ * memory.
+ */
+const MAX_AUTO_LOAD_BYTES = MAX_VALUE_BYTES
 
 function LoadedRecord({
   topic,
@@ -61,21 +64,24 @@ function LoadedRecord({
   const query = useQuery(recordStartQuery(client, connectionId, address))
   const isPartial = query.data?.value.isPartial === true
   const [isRequested, setRequested] = useState(false)
-  const isLoaded = isRequested || (query.data?.value.sizeBytes ?? 0) <= MAX_AUTOMATIC_BYTES
-  const complete = useQuery({ ...recordQuery(client, connectionId, address), enabled: isPartial && isLoaded })
-  const isLate = useDelayed(query.isPending)
+  const shouldLoadFullValue = isRequested || (query.data?.value.sizeBytes ?? 0) <= MAX_AUTO_LOAD_BYTES
+  const fullRecordQuery = useQuery({
+    ...recordQuery(client, connectionId, address),
+    enabled: isPartial && shouldLoadFullValue,
+  })
+  const showsSkeleton = useDelayed(query.isPending)
   if (query.isError) {
     return <Failure what="The record" error={query.error} onRetry={() => void query.refetch()} />
   }
-  if (query.data === undefined) return <div className="record-wait">{isLate && <Skeleton />}</div>
-  const record = complete.data ?? query.data
+  if (query.data === undefined) return <div className="record-wait">{showsSkeleton && <Skeleton />}</div>
+  const record = fullRecordQuery.data ?? query.data
   const isIncomplete = record.value.isPartial === true
   const incompleteReason = isIncomplete ? 'The value is not loaded completely.' : null
   return (
     <div className="record">
       <div className="record-columns">
         <div className="record-value">
-          {isIncomplete && !isLoaded && (
+          {isIncomplete && !shouldLoadFullValue && (
             <p className="record-notice" role="note">
               This is the beginning of the value.
               <Button isSmall onClick={() => setRequested(true)}>
@@ -83,17 +89,17 @@ function LoadedRecord({
               </Button>
             </p>
           )}
-          {isIncomplete && complete.isError && (
+          {isIncomplete && fullRecordQuery.isError && (
             <p className="record-notice" role="alert">
-              The rest of the value could not be read. {errorMessage(complete.error)}
-              <Button isSmall onClick={() => void complete.refetch()}>
+              The rest of the value could not be read. {errorMessage(fullRecordQuery.error)}
+              <Button isSmall onClick={() => void fullRecordQuery.refetch()}>
                 Try again
               </Button>
             </p>
           )}
           <PayloadView
             payload={record.value}
-            what="value"
+            partLabel="value"
             fileName={fileNameOf(record)}
             actions={
               <>
@@ -135,7 +141,7 @@ function copyMenu(record: RecordDetail): readonly MenuEntry[] {
   return [
     entry('value', 'Copy value', value.text ?? value.base64),
     entry('key', 'Copy key', key.text ?? key.base64),
-    entry('address', 'Copy address', `${topic}-${partition}@${offset}`),
+    entry('address', 'Copy topic, partition and offset', `${topic}-${partition}@${offset}`),
     entry('time', 'Copy time', timestampAsText(timestampMs)),
     'divider',
     {

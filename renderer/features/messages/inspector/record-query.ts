@@ -42,12 +42,13 @@ export function recordQuery(client: AppClient, connectionId: ConnectionId, addre
       const parts: ValuePart[] = []
       for await (const part of client.messages.readValue({ connectionId, ...address }, { signal })) {
         parts.push(part)
-        // The browser handles waiting messages before it paints, so a fast stream would pause the page.
+        // Yield after each part. The browser handles queued messages before it paints, so a fast stream would freeze
+        // the page.
         await nextFrame()
       }
       signal.throwIfAborted()
       const value = joinParts(record.value, parts)
-      await nextFrame() // joining and rendering are both slow
+      await nextFrame() // joining and rendering are both slow, so do them in separate frames
       return { ...record, value }
     },
   })

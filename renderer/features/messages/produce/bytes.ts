@@ -7,13 +7,13 @@ export function utf8Size(text: string): number {
   return encoder.encode(text).length
 }
 
-/** Number of bytes that are converted in one call. A function call has a maximum number of arguments. */
-const CHUNK = 32_768
+/** Bytes per call of `String.fromCharCode`, because the engine limits the number of arguments. */
+const CHUNK_BYTES = 32_768
 
 export function base64OfBytes(bytes: Uint8Array): string {
   const parts: string[] = []
-  for (let at = 0; at < bytes.length; at += CHUNK) {
-    parts.push(String.fromCharCode(...bytes.subarray(at, at + CHUNK)))
+  for (let at = 0; at < bytes.length; at += CHUNK_BYTES) {
+    parts.push(String.fromCharCode(...bytes.subarray(at, at + CHUNK_BYTES)))
   }
   return btoa(parts.join(''))
 }

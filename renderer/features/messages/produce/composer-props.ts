@@ -9,6 +9,6 @@ export interface ComposerProps {
   readonly onSent: (row: RecordPreview) => void
   /** Shows a sent record in the list. */
   readonly onShow: (stored: ProducedRecord) => void
-  /** Shows the records of a run in a live tail. */
+  /** Starts a live tail of the records of a bulk produce run. */
   readonly onFollowRun: (id: string) => void
 }

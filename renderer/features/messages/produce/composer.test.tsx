@@ -17,7 +17,9 @@ const text = (content: string): Payload => ({
   undecodedReason: null,
 })
 
-/** A Produce panel for a topic that no other test uses, with the records that it sent. */
+/**
+ * Renders a Produce panel and collects the records that it sends. Use a unique topic per test, because drafts persist.
+ */
 async function open(
   topic: string,
   change: { readonly fail?: AppError; readonly copy?: Partial<RecordDetail> } = {},
@@ -78,11 +80,11 @@ function Page({ topic, copy }: { readonly topic: string; readonly copy: Partial<
   )
 }
 
-/** The editor is a large module. */
-const EDITOR_LOADS = { timeout: 20_000 }
+/** A long timeout, because the code editor is a large module that loads lazily. */
+const EDITOR_LOAD_TIMEOUT = { timeout: 20_000 }
 
 describe('the composer', () => {
-  it('removes a problem when the user changes the draft', async () => {
+  it('clears the error message when the user changes the draft', async () => {
     const { screen } = await open('corrected')
     const key = screen.getByRole('combobox', { name: 'Key', exact: true })
     await key.fill('{{nope}}')
@@ -138,7 +140,7 @@ describe('the composer', () => {
     ]
     const { screen, sent } = await open('headers', { copy: { headers } })
     const row = screen.getByRole('group', { name: 'Header lines' })
-    await expect.poll(() => row.element().querySelectorAll('.view-line').length, EDITOR_LOADS).toBe(3)
+    await expect.poll(() => row.element().querySelectorAll('.view-line').length, EDITOR_LOAD_TIMEOUT).toBe(3)
     await screen.getByRole('button', { name: /^Send/ }).first().click()
     await expect
       .poll(() => sent[0]?.headers)
@@ -163,10 +165,10 @@ describe('the composer', () => {
   it('underlines invalid JSON, and does not underline plain text', async () => {
     const { screen } = await open('plain', { copy: { value: text('{"a": }') } })
     const underlined = () => screen.container.querySelector('.squiggly-error')
-    await expect.poll(underlined, EDITOR_LOADS).not.toBeNull()
+    await expect.poll(underlined, EDITOR_LOAD_TIMEOUT).not.toBeNull()
     await userEvent.click(screen.getByRole('textbox', { name: 'Value' }).element(), { force: true })
     await userEvent.keyboard('{Control>}a{/Control}hello "world" {{')
-    await expect.poll(underlined, EDITOR_LOADS).toBeNull()
+    await expect.poll(underlined, EDITOR_LOAD_TIMEOUT).toBeNull()
   })
 
   it('lists a rejected message, and restores its content', async () => {
@@ -180,7 +182,7 @@ describe('the composer', () => {
     await expect.element(key).toHaveValue('k')
   })
 
-  it('replaces a sent message with a copy without asking, even after switching its mode and back', async () => {
+  it('overwrites an already sent draft without asking, even after its mode was toggled', async () => {
     const { screen } = await open('sent')
     await screen.getByRole('button', { name: /^Send/ }).first().click()
     await expect.element(screen.getByRole('status')).toMatchTextContent(/Stored/)

@@ -88,7 +88,7 @@ function SingleRecordComposer(props: ComposerProps & { readonly modeSwitch: Reac
           <div className="produce-row">
             <span className="produce-label">Key</span>
             <PayloadModes
-              what="Key"
+              partLabel="Key"
               mode={draft.key.mode}
               onChange={(mode) => setDraft({ ...draft, key: withMode(draft.key, mode) })}
             />
@@ -204,7 +204,7 @@ function useMessageForm({ topic, onSent }: ComposerProps) {
   return {
     draft,
     setDraft: (next: typeof draft) => {
-      // The problem describes the previous draft.
+      // Clear the validation error, which refers to the previous draft.
       if (blockingProblems.length > 0) sender.setProblem(null)
       setBlockingProblems([])
       setDraft(next)
@@ -267,7 +267,7 @@ function Notices({ reason, form }: { readonly reason: string | null; readonly fo
       )}
       {!draft.fillsTemplates && (
         <p className="produce-notice" role="note">
-          <span>The copied record has double braces. They are sent as they are.</span>
+          <span>The copied record contains {'{{…}}'}. It is sent literally, not as a template.</span>
           <Button isSmall onClick={() => setDraft({ ...draft, fillsTemplates: true })}>
             Fill in template values
           </Button>

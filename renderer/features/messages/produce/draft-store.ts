@@ -15,8 +15,8 @@ import { EMPTY_DRAFT, hasContent, hasSameContent, type ProduceDraft } from './dr
 const MAX_DRAFTS = 50
 
 /**
- * Maximum size of a stored draft in characters, because each change writes all drafts. Larger drafts are kept only in
- * memory.
+ * Maximum size of a persisted draft in characters. The limit exists because each change rewrites all drafts. Larger
+ * drafts are kept only in memory.
  */
 const MAX_STORED_CHARACTERS = 500_000
 
@@ -38,7 +38,7 @@ const StoredPayload = z.object({
     .optional(),
 })
 
-/** Checks a stored draft. */
+/** The schema that validates a persisted draft. */
 export const StoredDraft = z.object({
   key: StoredPayload,
   value: StoredPayload,

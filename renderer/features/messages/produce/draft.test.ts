@@ -62,7 +62,7 @@ describe('a draft', () => {
     ])
   })
 
-  it('sends null for a blank key, so that the records use all partitions', () => {
+  it('sends null for a blank key, so that the records are spread over all partitions', () => {
     expect(prepare(EMPTY_DRAFT).record).toMatchObject({ key: { type: 'null' }, value: { type: 'empty' } })
   })
 
@@ -148,7 +148,7 @@ describe('a draft', () => {
   })
 })
 
-describe('another mode', () => {
+describe('switching the mode', () => {
   it('starts with the same bytes, and keeps the content of the previous mode', () => {
     const text = { ...EMPTY_PAYLOAD, text: 'ü\n' }
     const hex = withMode(text, 'hex')
@@ -161,8 +161,8 @@ describe('another mode', () => {
   })
 })
 
-describe('the problem of a template', () => {
-  it('has the line and column in the template', () => {
+describe('a JSON syntax error in a template', () => {
+  it('reports its position in the unexpanded template', () => {
     const text = '{"a": {{seq 1}}, "b": "{{uuid}}", "c": }'
     expect(templateProblem(text)?.offset).toBe(text.length - 1)
     expect(templateProblem(text.replace(', "c": ', ''))).toBeNull()

@@ -6,7 +6,7 @@ import type { ProtoSchema } from '#contract/proto-schema'
 import { hasTemplate } from '#contract/template'
 import { hexOfBytes, textOfBytes } from './bytes.ts'
 
-/** In Kafka, a null value, an empty value and a missing header are different. */
+/** How a key, value or header is entered. `empty` and `null` are separate modes, because Kafka distinguishes them. */
 export type PayloadMode = 'text' | 'hex' | 'file' | 'empty' | 'null'
 
 /** Bytes from a file or a copied record. They are sent unchanged. */
@@ -25,13 +25,16 @@ export function encodingOf(schema: DraftSchema): EncodingSchema {
   return 'files' in schema ? schema : { id: schema.id, message: schema.message }
 }
 
-/** The content of each mode is kept while the user selects another mode. */
+/** The draft of a key, value or header. It keeps the content of every mode, so switching modes loses nothing. */
 export interface PayloadDraft {
   readonly mode: PayloadMode
   readonly text: string
   readonly hex: string
   readonly file: FileContent | null
-  /** The schema of the text. Null: without a schema. Undefined: the latest version of the subject of the topic. */
+  /**
+   * The schema that encodes the text. Null means none. Undefined means the default, normally the latest version of the
+   * topic's subject.
+   */
   readonly schema?: DraftSchema | null | undefined
   /** Whether the user edits the text in a form. */
   readonly isForm?: boolean | undefined
@@ -47,7 +50,7 @@ export interface ProduceDraft {
   readonly key: PayloadDraft
   readonly value: PayloadDraft
   readonly headers: readonly HeaderDraft[]
-  /** Null selects the partition by the key. */
+  /** The target partition, or null to let the partitioner choose. */
   readonly partition: number | null
   readonly compression: Compression
   /** If false, text in double braces is sent unchanged. */
@@ -59,7 +62,7 @@ export interface ProduceDraft {
   readonly many: ManySettings
 }
 
-/** The settings of a run, besides its template. */
+/** The settings of a run, which produces many records from one template. */
 export interface ManySettings extends RunKeys {
   readonly ratePerSecond: number
   readonly total: number
@@ -83,7 +86,7 @@ export const EMPTY_DRAFT: ProduceDraft = {
 /** Larger payloads of a copied record are not opened in an editor, because this would block the UI. */
 export const MAX_EDITED_BYTES = 512 * 1024
 
-/** Selects the loaded schemas of the key and value. */
+/** Returns the draft with the given key and value schemas filled in. */
 export function withSchemas(
   draft: ProduceDraft,
   schemas: { readonly key: DraftSchema | null; readonly value: DraftSchema | null },
@@ -173,7 +176,7 @@ function schemaOf({ schema, protoSchema }: Payload): DraftSchema | null {
   return subject === null || version === null ? null : { id: key, subject, version, message }
 }
 
-/** Selects another mode. An empty editor starts with the content of the previous mode. */
+/** Switches the mode. Between text and hex, the content is converted if the target editor is still empty. */
 export function withMode(draft: PayloadDraft, mode: PayloadMode): PayloadDraft {
   if (mode === 'hex' && draft.hex === '' && draft.text !== '') {
     return { ...draft, mode, hex: hexOfBytes(new TextEncoder().encode(draft.text)) }

@@ -29,7 +29,10 @@ import { templateSuggestions } from './template-suggestions.ts'
 import { type RunControl, useRun } from './use-run.ts'
 import { ValueEditor } from './value-editor.tsx'
 
-/** Produces many records from a template: the plan before the start, and charts while it runs. */
+/**
+ * Produces many records from a template; this is called a run. Shows a summary before the run starts, and charts during
+ * it.
+ */
 export function ManyComposer(props: ComposerProps & { readonly modeSwitch: ReactNode }) {
   const { topic, onClose, onFollowRun } = props
   const { draft, setDraft } = useDraft(useConnectionId(), topic)
@@ -38,10 +41,10 @@ export function ManyComposer(props: ComposerProps & { readonly modeSwitch: React
   const [isPreview, setPreview] = useState(false)
   const settings = settingsOf(draft, isActive ? run : null)
   const { schema, load } = usePayloadSchema(topic, 'value', draft.value)
-  const encoded = useMemo(() => withSchemas(draft, { key: null, value: schema }), [draft, schema])
+  const draftWithSchema = useMemo(() => withSchemas(draft, { key: null, value: schema }), [draft, schema])
   const prepared = useMemo(
-    () => prepareRecord(encoded, { seed: draft.many.seed, nowMs: nowMs() }),
-    [encoded, draft.many.seed],
+    () => prepareRecord(draftWithSchema, { seed: draft.many.seed, nowMs: nowMs() }),
+    [draftWithSchema, draft.many.seed],
   )
   const start = async () => {
     const id = await control.start(async () => withSchemas(draft, { key: null, value: await load() }))
@@ -106,7 +109,7 @@ export function ManyComposer(props: ComposerProps & { readonly modeSwitch: React
           />
         </div>
         <div className="produce-side">
-          {!isActive && <Plan draft={draft} valueBytes={Math.max(0, prepared.value.sizeBytes)} />}
+          {!isActive && <RunSummary draft={draft} valueBytes={Math.max(0, prepared.value.sizeBytes)} />}
           {run !== null && <RunCharts run={run} />}
         </div>
       </div>
@@ -141,7 +144,7 @@ function templateOf({ value, fillsTemplates }: ProduceDraft, run: RunStatus | nu
   return fillsTemplates && value.mode === 'text' ? value.text : ''
 }
 
-const STATES: Readonly<Record<RunStatus['state'], string>> = {
+const STATE_LABELS: Readonly<Record<RunStatus['state'], string>> = {
   running: 'sent',
   paused: 'sent, paused',
   done: 'stored',
@@ -156,7 +159,8 @@ function RunProgress({ run }: { readonly run: RunStatus | null }) {
   return (
     <>
       <span className="nowrap" role="status">
-        <b className="figure">{formatInteger(storedCount)}</b> of {formatInteger(input.total)} {STATES[state]}
+        <b className="figure">{formatInteger(storedCount)}</b> of {formatInteger(input.total)}{' '}
+        {STATE_LABELS[state]}
       </span>
       <span className="run-progress">
         <Progress ratio={storedCount / input.total} label="Produced records" />
@@ -195,7 +199,7 @@ function RunButtons({ control, onStart }: { readonly control: RunControl; readon
 }
 
 /** The record count, size and duration of the next run. */
-function Plan({ draft, valueBytes }: { readonly draft: ProduceDraft; readonly valueBytes: number }) {
+function RunSummary({ draft, valueBytes }: { readonly draft: ProduceDraft; readonly valueBytes: number }) {
   const { total, ratePerSecond, distribution, count, prefix } = draft.many
   return (
     <section className="produce-section run-plan" aria-label="Plan">

@@ -14,7 +14,7 @@ const MAX_COLUMNS = 4
 
 export interface NextRecordsProps {
   readonly topic: string
-  /** Null selects the partition by the key. */
+  /** The target partition, or null to let the partitioner choose. */
   readonly partition: number | null
   readonly keys: RunKeys
   readonly seed: number

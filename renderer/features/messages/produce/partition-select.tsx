@@ -8,7 +8,7 @@ import { SelectField } from '../../../ui/select-field.tsx'
 /** Maximum number of partitions in a list without a search field. */
 const MAX_LISTED = 12
 
-/** Maximum length of a key whose partition is shown while the user types. */
+/** The partition preview is skipped for keys longer than this. */
 const MAX_KEY_CHARACTERS = 100_000
 
 export interface PartitionSelectProps {
@@ -16,7 +16,7 @@ export interface PartitionSelectProps {
   readonly partitionCount: number
   /** The key that will be sent. */
   readonly keyInput: PayloadInput
-  /** Null selects the partition by the key. */
+  /** The target partition, or null to let the partitioner choose. */
   readonly value: number | null
   readonly onChange: (partition: number | null) => void
 }

@@ -13,7 +13,7 @@ export interface PayloadInputProps {
   readonly draft: PayloadDraft
   readonly placeholder?: string
   readonly isInvalid: boolean
-  /** Missing if template values are not filled in. */
+  /** Suggests template expressions. Undefined if templates are turned off. */
   readonly suggest: ((line: string, caret: number) => Suggestions | null) | undefined
   readonly onChange: (draft: PayloadDraft) => void
   readonly onSubmit: () => void
@@ -93,7 +93,7 @@ export function FileInput({ label, file, onChange }: FileInputProps) {
         aria-label={`File for the ${label.toLowerCase()}`}
         onChange={(event) => {
           const [chosen] = event.currentTarget.files ?? []
-          event.currentTarget.value = '' // the same file can be chosen again
+          event.currentTarget.value = '' // reset, so that choosing the same file again fires a change event
           if (chosen !== undefined) void read(chosen)
         }}
       />

@@ -16,25 +16,25 @@ const CONTENT_MODES = ['text', 'hex', 'file'] as const
 
 export interface PayloadModesProps {
   /** `Key` or `Value`. */
-  readonly what: string
+  readonly partLabel: string
   readonly mode: PayloadMode
   readonly onChange: (mode: PayloadMode) => void
 }
 
-/** Selects text, empty or null. The menu also has hex digits and files. */
-export function PayloadModes({ what, mode, onChange }: PayloadModesProps) {
+/** Selects text, empty or null. The menu also offers hex and file input. */
+export function PayloadModes({ partLabel, mode, onChange }: PayloadModesProps) {
   const content = mode === 'hex' || mode === 'file' ? mode : 'text'
   const visibleModes: readonly PayloadMode[] = [content, 'empty', 'null']
   return (
     <span className="payload-modes">
       <Segmented
-        label={`${what} is`}
+        label={`${partLabel} is`}
         value={mode}
         options={visibleModes.map((value) => ({ value, label: MODE_LABELS[value] }))}
         onChange={onChange}
       />
       <MenuButton
-        label={`Enter the ${what.toLowerCase()} as`}
+        label={`Enter the ${partLabel.toLowerCase()} as`}
         entries={CONTENT_MODES.map((value) => ({
           id: value,
           label: CONTENT_LABELS[value],
@@ -43,7 +43,7 @@ export function PayloadModes({ what, mode, onChange }: PayloadModesProps) {
       >
         <IconButton
           isSmall
-          label={`Enter the ${what.toLowerCase()} as hex or from a file`}
+          label={`Enter the ${partLabel.toLowerCase()} as hex or from a file`}
           icon={<ChevronDown size={13} />}
         />
       </MenuButton>

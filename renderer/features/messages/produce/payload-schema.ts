@@ -1,4 +1,4 @@
-/** The schema with which the text of a key or value is encoded. */
+/** Resolves the schema that encodes a key or value in the Produce panel. */
 
 import { type QueryClient, useQuery, useQueryClient } from '@tanstack/react-query'
 import { useCallback } from 'react'
@@ -19,13 +19,13 @@ export function defaultSubject(topic: string, part: SchemaPart): string {
   return `${topic}-${part}`
 }
 
-/** Subjects and versions are read again after this time. */
-const FRESH_MS = 10_000
+/** How long subjects and versions are cached. */
+const CACHE_TTL_MS = 10_000
 
 export interface PayloadSchemaState {
   /** Null if the text is sent as it is, or while the schema is loading. */
   readonly schema: DraftSchema | null
-  /** Returns the schema after it was loaded. Rejects with an AppError if the registry does not respond. */
+  /** Waits until the schema has loaded, and returns it. Rejects with an AppError if the registry does not respond. */
   readonly load: () => Promise<DraftSchema | null>
 }
 
@@ -57,11 +57,11 @@ export function usePayloadSchema(topic: string, part: SchemaPart, payload: Paylo
 function latestQuery(client: AppClient, id: ConnectionId, queries: QueryClient, subject: string) {
   return {
     queryKey: [...schemaQueries.all(id), 'latest', subject],
-    staleTime: FRESH_MS,
+    staleTime: CACHE_TTL_MS,
     retry: false,
     queryFn: async (): Promise<DraftSchema | null> => {
       const { subjects } = await queries
-        .fetchQuery({ ...schemaQueries.list(client, id), staleTime: FRESH_MS, retry: false })
+        .fetchQuery({ ...schemaQueries.list(client, id), staleTime: CACHE_TTL_MS, retry: false })
         .catch((error: unknown) => {
           if (error instanceof AppError && error.code === 'unsupported')
             return { subjects: Array.of<string>() }

@@ -40,15 +40,14 @@ export interface Preparation {
 export type TemplateValues = Pick<TemplateContext, 'seed' | 'nowMs'>
 
 /**
- * Prepares a draft. The same template values always return the same record, so the preview shows the record that is
- * sent.
+ * Prepares a draft. The same seed and time always produce the same record, so the preview matches what is sent.
  */
 export function prepareRecord(draft: ProduceDraft, values: TemplateValues): Preparation {
   const { fillsTemplates, sentCount } = draft
   const problems: Problem[] = []
   const prepare = (payload: PayloadDraft, part: Problem['part'], context: TemplateContext) => {
-    const number = part === 'key' ? 0 : part === 'value' ? 1 : part + 2
-    const result = preparePayload(payload, { part: number, context: fillsTemplates ? context : null })
+    const partIndex = part === 'key' ? 0 : part === 'value' ? 1 : part + 2
+    const result = preparePayload(payload, { part: partIndex, context: fillsTemplates ? context : null })
     if (result.problem !== null) problems.push({ part, message: result.problem, canSendAsText: false })
     return result
   }

@@ -18,7 +18,7 @@ export function RecordPreviewPane({ prepared }: { readonly prepared: Preparation
         <dd>
           <PreviewPayload input={record.key} />
         </dd>
-        {/* Header names can repeat, so the index is the key. */}
+        {/* Header names can repeat, so the React key is the index. */}
         {record.headers.map((header, index) => (
           <div key={index} className="produce-preview-header">
             <dt>Header</dt>
@@ -43,7 +43,9 @@ function PreviewPayload({ input }: { readonly input: PayloadInput }) {
     case 'empty':
       return <PayloadText kind={input.type} text="" />
     case 'base64':
-      return <span className="muted">{formatBytes(Math.floor((input.base64.length * 3) / 4))} of bytes</span>
+      return (
+        <span className="muted">{formatBytes(Math.floor((input.base64.length * 3) / 4))} of binary data</span>
+      )
     case 'text':
       return (
         <PayloadText

@@ -10,7 +10,7 @@ import { TimeSeriesChart } from '../../../ui/charts/time-series-chart.tsx'
 const CHART_HEIGHT = 92
 
 /**
- * Maximum distance between two connected samples, as a number of sample intervals. Larger distances are shown as a gap.
+ * The chart shows a gap between samples that are more than this many intervals apart.
  */
 const GAP_SAMPLES = 4
 

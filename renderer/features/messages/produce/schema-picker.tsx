@@ -14,7 +14,7 @@ export interface SchemaPickerProps {
   readonly topic: string
   readonly part: SchemaPart
   readonly schema: DraftSchema | null
-  /** Null sends the text without a schema. */
+  /** Called with null if the user chooses to send the text without a schema. */
   readonly onChange: (schema: DraftSchema | null) => void
   readonly onInsertSample: (text: string) => void
 }
@@ -45,7 +45,10 @@ export function SchemaPicker(props: SchemaPickerProps) {
 }
 
 const NO_SUBJECT = ''
-/** Cannot collide with a subject, because subject names contain no control characters. */
+/**
+ * The option value for the `.proto` files. It cannot collide with a subject, because subject names contain no control
+ * characters.
+ */
 const PROTO_FILES = '\tfiles'
 
 function SchemaForm(

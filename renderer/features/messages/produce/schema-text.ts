@@ -32,7 +32,10 @@ export function useSchemaText(schema: DraftSchema | null) {
   })
 }
 
-/** Returns the problem that would prevent encoding. Texts with template values are not checked. */
+/**
+ * Validates the text against the schema, and returns the first error or null. Texts with template values are not
+ * checked.
+ */
 export function useSchemaProblem(
   schema: DraftSchema | null,
   text: string,
@@ -40,20 +43,20 @@ export function useSchemaProblem(
 ): TextProblem | null {
   const client = useClient()
   const connectionId = useConnectionId()
-  const [checked] = useDebouncedValue(text, CHECK_DELAY_MS)
+  const [debouncedText] = useDebouncedValue(text, CHECK_DELAY_MS)
   const canCheck =
-    checked.trim() !== '' &&
-    checked.length <= MAX_CHECKED_CHARACTERS &&
-    !(fillsTemplates && templateTags(checked).length > 0)
+    debouncedText.trim() !== '' &&
+    debouncedText.length <= MAX_CHECKED_CHARACTERS &&
+    !(fillsTemplates && templateTags(debouncedText).length > 0)
   const { data } = useQuery({
-    queryKey: [...schemaQueries.all(connectionId), 'check', schema, checked],
+    queryKey: [...schemaQueries.all(connectionId), 'check', schema, debouncedText],
     queryFn: ({ signal }) => {
       const input = schema === null ? { id: 0, message: null } : encodingOf(schema)
-      return client.producing.checkText({ connectionId, schema: input, text: checked }, { signal })
+      return client.producing.checkText({ connectionId, schema: input, text: debouncedText }, { signal })
     },
     enabled: schema !== null && canCheck,
     gcTime: CHECK_KEPT_MS,
     retry: false,
   })
-  return schema !== null && canCheck && checked === text ? (data?.problem ?? null) : null
+  return schema !== null && canCheck && debouncedText === text ? (data?.problem ?? null) : null
 }

@@ -16,7 +16,7 @@ export interface SentEntry {
   readonly sizeBytes: number
   /** The record for "Send again". Null if it was removed to save memory. */
   readonly record: PreparedRecord | null
-  /** Null if the record was not stored. */
+  /** The partition and offset that the broker assigned. Null if the send failed. */
   readonly stored: ProducedRecord | null
   readonly problem: string | null
   /** The draft of a rejected message. */
@@ -32,7 +32,9 @@ const MAX_TOPICS = 50
 /** Maximum size of the records that are kept for "Send again", per topic. */
 const MAX_KEPT_BYTES = 64 * 1024 * 1024
 
-/** Maximum size of all stored entries in characters, because each change writes all of them. */
+/**
+ * Maximum total size of the persisted entries in characters. The limit exists because each change rewrites all of them.
+ */
 const MAX_STORED_CHARACTERS = 500_000
 
 const STORAGE_KEY = 'produce.sent'
@@ -86,7 +88,7 @@ function replace(name: string, entries: readonly SentEntry[]): void {
     const others = [...current].filter(([other]) => other !== name).slice(1 - MAX_TOPICS)
     return new Map([...others, [name, entries]])
   })
-  // Other windows store their entries under the same key.
+  // Reread the storage first, so that entries written by other windows are not overwritten.
   const others = [...readEntries()].filter(([other]) => other !== name).slice(1 - MAX_TOPICS)
   writeStored(STORAGE_KEY, storedEntries(new Map([...others, [name, entries]])))
 }

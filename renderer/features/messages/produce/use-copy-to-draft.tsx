@@ -8,7 +8,7 @@ import { useDraft } from './draft-store.ts'
 export interface CopyToDraft {
   /** Copies a record to the Produce panel. Asks for confirmation if this replaces a message that was not sent. */
   readonly editAsNew: (record: RecordDetail) => void
-  /** Render it on the page. */
+  /** The confirmation dialog, which the caller must render. */
   readonly dialog: ReactNode
 }
 

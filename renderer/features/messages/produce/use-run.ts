@@ -24,7 +24,10 @@ export interface RunControl {
   readonly stop: () => void
 }
 
-/** Starts and controls the run of a topic. The run continues when the Produce panel closes. */
+/**
+ * Starts and controls a run: a background job that produces many records to a topic. The run continues when the Produce
+ * panel closes.
+ */
 export function useRun(topic: string): RunControl {
   const client = useClient()
   const connectionId = useConnectionId()

@@ -32,7 +32,7 @@ export interface Sender {
   readonly isBusy: boolean
   readonly producedRecord: ProducedRecord | null
   readonly problem: string | null
-  /** Shows a problem that was found before sending. Null removes the last result. */
+  /** Shows a validation error in place of the last result. Pass null to clear both. */
   readonly setProblem: (problem: string | null) => void
 }
 

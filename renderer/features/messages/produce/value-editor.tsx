@@ -41,9 +41,13 @@ export function ValueEditor(props: ValueEditorProps) {
       <div className="produce-row">
         <span className="produce-label">Value</span>
         {props.isLocked === true ? (
-          <span className="muted">can change when the run has ended</span>
+          <span className="muted">locked until the run ends</span>
         ) : (
-          <PayloadModes what="Value" mode={draft.mode} onChange={(mode) => onChange(withMode(draft, mode))} />
+          <PayloadModes
+            partLabel="Value"
+            mode={draft.mode}
+            onChange={(mode) => onChange(withMode(draft, mode))}
+          />
         )}
         {draft.mode === 'text' && props.isLocked !== true && (
           <SchemaPicker
@@ -86,7 +90,7 @@ export function ValueEditor(props: ValueEditorProps) {
           Preview
         </Button>
       </div>
-      {/* The hidden editor keeps its undo history. */}
+      {/* Hide the editor instead of unmounting it, so that it keeps its undo history. */}
       <div className="produce-editor" hidden={isPreview}>
         <ValueContent {...props} isForm={isForm} />
       </div>

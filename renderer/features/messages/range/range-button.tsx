@@ -67,12 +67,12 @@ function RangePanel({ topic, range, isLive, onChange }: RangeButtonProps) {
           )
         })}
       </ul>
-      <TypedRange topic={topic} range={range} onChange={onChange} />
+      <CustomRangeForm topic={topic} range={range} onChange={onChange} />
     </div>
   )
 }
 
-function TypedRange({ topic, range, onChange }: Omit<RangeButtonProps, 'isLive'>) {
+function CustomRangeForm({ topic, range, onChange }: Omit<RangeButtonProps, 'isLive'>) {
   const { timeZone } = useSettings().settings
   const [from, setFrom] = useState(range.from)
   const [to, setTo] = useState(range.to)
@@ -121,7 +121,7 @@ function TypedRange({ topic, range, onChange }: Omit<RangeButtonProps, 'isLive'>
   )
 }
 
-/** Shows the date and time of a typed time. */
+/** Returns the help text of a field: the absolute time that the input resolves to, or examples if it is empty. */
 function timeHelp(
   point: ReturnType<typeof parseStart> | ReturnType<typeof parseEnd>,
   timeZone: 'local' | 'utc',

@@ -5,7 +5,7 @@ import { z } from 'zod'
 import type { ScanEnd, SeekPosition } from '#contract/messages'
 import { parseTime, type TimeContext } from '../../../domain/parse-time.ts'
 
-/** Empty texts are the beginning and the end of the log. */
+/** An empty `from` means the beginning of the log, and an empty `to` its end. */
 export const Range = z.object({ from: z.string().max(1_100), to: z.string().max(100) })
 export type Range = z.infer<typeof Range>
 
@@ -29,7 +29,7 @@ export const RANGE_PRESETS: readonly RangePreset[] = [
 const TIME_HELP = 'Enter yesterday, 2 h ago, 14:30, 2026-03-01 09:15, or an offset such as offset 1200.'
 
 /** Larger offsets are valid in Kafka, but a JavaScript number cannot represent them exactly. */
-const NO_OFFSET = `Enter an offset from 0 to ${Number.MAX_SAFE_INTEGER}.`
+const INVALID_OFFSET_MESSAGE = `Enter an offset from 0 to ${Number.MAX_SAFE_INTEGER}.`
 
 /** Returns the start, or a description of the problem. */
 export function parseStart(text: string, context: TimeContext): SeekPosition | string {
@@ -55,7 +55,7 @@ function parsePoint(text: string, context: TimeContext) {
   const [, digits] = /^offset\s+(\S.*)$/.exec(text.trim()) ?? []
   if (digits !== undefined) {
     const isOffset = /^\d{1,16}$/.test(digits) && Number.isSafeInteger(Number(digits))
-    return isOffset ? ({ type: 'offset', offset: Number(digits) } as const) : NO_OFFSET
+    return isOffset ? ({ type: 'offset', offset: Number(digits) } as const) : INVALID_OFFSET_MESSAGE
   }
   const timestampMs = parseTime(text, context)
   return timestampMs === null

@@ -63,8 +63,8 @@ export function RunRow(props: RunRowProps) {
 function ReadMore({ scan, isFiltered, histogram }: RunRowProps) {
   const { model, input } = scan
   const remainingCount = histogram === null ? null : Math.max(0, histogram.recordCount - model.scannedRecords)
-  const isShort = isFiltered && input?.readLimit !== null && model.end === 'limit'
-  if (isShort) {
+  const hasHitSearchLimit = isFiltered && input?.readLimit !== null && model.end === 'limit'
+  if (hasHitSearchLimit) {
     return (
       <Button onClick={scan.readMore}>
         Search {remainingCount === null ? 'the rest' : `${formatInteger(remainingCount)} more`}
@@ -125,7 +125,7 @@ function LiveProgress({ scan }: { readonly scan: Scan }) {
   )
 }
 
-/** `Paused, 1 204 records behind`. A paused scan receives no events, so this reads the end of the topic. */
+/** `Paused, 1 204 records behind`. A paused scan receives no events, so this queries the end offsets itself. */
 function PausedProgress({ model, input }: { readonly model: ScanModel; readonly input: ScanInput }) {
   const { data } = useQuery(topicQueries.get(useClient(), input.connectionId, input.topic))
   const ends = new Map(data?.partitions.map(({ partition, endOffset }) => [partition, endOffset]))
@@ -162,9 +162,9 @@ function ReadProgress({ scan, histogram }: RunRowProps) {
       : Math.min(totalCount, input?.readLimit ?? totalCount)
   const progress = `${read} of ${formatInteger(total)} read`
   const leftMs = (model.elapsedMs * (total - model.scannedRecords)) / Math.max(1, model.scannedRecords)
-  const isLong = state === 'running' && model.elapsedMs > MIN_ESTIMATE_MS && leftMs >= 1_000
-  return isLong ? `${progress} · ${formatDuration(Math.round(leftMs / 1_000) * 1_000)} left` : progress
+  const showsTimeLeft = state === 'running' && model.elapsedMs > MIN_ESTIMATE_MS && leftMs >= 1_000
+  return showsTimeLeft ? `${progress} · ${formatDuration(Math.round(leftMs / 1_000) * 1_000)} left` : progress
 }
 
-/** The remaining time is shown after this time, because earlier estimates are not exact. */
+/** Minimum scan duration before the remaining time is shown, because earlier estimates are unreliable. */
 const MIN_ESTIMATE_MS = 500

@@ -9,7 +9,8 @@ export interface TimeBars {
 }
 
 /**
- * Returns whether each bar was read. Records are read in the order of time, so the bars that were read are at one end.
+ * Estimates for each bar whether the scan has covered it. A scan proceeds in time order, so the covered bars are at one
+ * end.
  */
 export function readBars(
   { counts }: TimeBars,

@@ -1,6 +1,6 @@
 /** Calculates the rate and the histogram of a live tail. */
 
-/** The counters of a progress event at a time. */
+/** The counters of a progress event, with the time of the event. */
 export interface LiveSample {
   readonly atMs: number
   readonly scanned: number
@@ -14,7 +14,9 @@ const MAX_SAMPLES = 181
 /** The rate is averaged over this period. */
 const RATE_SPAN_MS = 4_000
 
-/** A live tail starts with existing records. They are read within this time, and are not part of the rate. */
+/**
+ * The first moments of a live tail are excluded from the rate, because it reads its backlog of existing records then.
+ */
 const BACKLOG_MS = 1_000
 
 /**

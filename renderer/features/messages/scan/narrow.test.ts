@@ -52,13 +52,13 @@ describe('matchingRows', () => {
     ['a text search that ignores case', searchFilter('ada'), [1]],
     ['a negated comparison', { ...total, isNegated: true }, [2, 1]],
     ['an offset', { ...total, target: { type: 'offset' }, operator: 'less', value: '3' }, [2, 1]],
-  ] as const)('returns the rows that fulfil %s', (_, filter, offsets) => {
+  ] as const)('returns the rows that match %s', (_, filter, offsets) => {
     const matching = matchingRows(rows, INPUT, { ...INPUT, filters: [filter as RecordFilter] })
     expect(offsetsOf(matching?.rows)).toEqual(offsets)
     expect(matching?.isComplete).toBe(true)
   })
 
-  it('is incomplete if a search text can be in a header or after the loaded part of a value', () => {
+  it('is incomplete if the search term might be in a header or in the truncated part of a value', () => {
     const long = row(5, '{"note":"lamp', { value: { ...payload, text: 'a lamp', isTruncated: true } })
     const headers = row(4, 'x', { headerCount: 1 })
     const search = (text: string) =>
@@ -114,7 +114,7 @@ describe('continueWithAddedFilters', () => {
   })
 })
 
-it('continueLive keeps the rows before the next offset, and continues there', () => {
+it('continueLive resumes at the next unread offset and keeps the rows before it', () => {
   const live = { ...INPUT, from: { type: 'live' } } as const
   const rest = [{ partition: 0, from: 3, to: Number.MAX_SAFE_INTEGER }]
   const continuation = continueLive(read(500, rest), live, { ...live, filters: [{ ...total, value: '1' }] })

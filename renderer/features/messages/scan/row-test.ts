@@ -3,11 +3,11 @@ import { jsonAt, jsonText } from '#contract/json-outline'
 import type { FilterTarget, PayloadPreview, RecordFilter, RecordPreview } from '#contract/messages'
 import { compileTextTest } from '#contract/text-test'
 
-/** Returns null if the row does not contain enough of its record. */
+/** Returns whether the row matches, or null if its preview is not enough to decide. */
 export type RowTest = (row: RecordPreview) => boolean | null
 
 export function compileRowTest(filter: RecordFilter): RowTest {
-  // A regular expression can run for a long time, and only the service has a time limit.
+  // Leave regular expressions to the back end, which enforces a time limit. Here they could freeze the UI.
   if (filter.operator === 'matches') return () => null
   const test = compileTextTest(filter)
   const isSearch = filter.operator === 'contains'

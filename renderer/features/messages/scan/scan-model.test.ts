@@ -40,7 +40,7 @@ describe('a scan', () => {
 
   it('adds rows and counters when it continues after its limit, and keeps earlier failures', () => {
     const input = { from: { type: 'earliest' } } as const
-    const facts = { matchedRecords: 2, restScannedRecords: 0, scannedBytes: 10, elapsedMs: 5, rest: [] }
+    const counters = { matchedRecords: 2, restScannedRecords: 0, scannedBytes: 10, elapsedMs: 5, rest: [] }
     const one = { partition: 0, fromOffset: 0, toOffset: 4, position: 2, error: null, skipped: null }
     const failed = {
       partition: 1,
@@ -55,7 +55,7 @@ describe('a scan', () => {
       EMPTY_SCAN,
       [
         records(row(0, 3, 3), row(0, 2, 2)),
-        { type: 'progress', partitions: [one, failed], scannedRecords: 2, ...facts },
+        { type: 'progress', partitions: [one, failed], scannedRecords: 2, ...counters },
         { type: 'done', reason: 'limit', rest },
       ],
       input,
@@ -65,7 +65,7 @@ describe('a scan', () => {
       resume(limited),
       [
         records(row(0, 1, 1), row(0, 0, 0)),
-        { type: 'progress', partitions: [{ ...one, position: 4 }], scannedRecords: 3, ...facts },
+        { type: 'progress', partitions: [{ ...one, position: 4 }], scannedRecords: 3, ...counters },
         { type: 'done', reason: 'end', rest: [] },
       ],
       input,
@@ -75,7 +75,7 @@ describe('a scan', () => {
     expect(failedPartitions(next)).toEqual([failed])
   })
 
-  it('reads the rows after the last progress report again when it continues after a stop', () => {
+  it('rereads the rows received since the last progress event when it resumes after a stop', () => {
     const input = { from: { type: 'earliest' } } as const
     const rest = [{ partition: 0, from: 2, to: 9 }]
     const stopped = applyEvents(
@@ -112,9 +112,9 @@ describe('a scan', () => {
     expect(next.rows[0]?.offset).toBe(MAX_LIVE_ROWS)
   })
 
-  it('counts skipped batches over all runs, with the first one per partition', () => {
+  it('sums skipped batches over all runs, and reports the first of each partition', () => {
     const input = { from: { type: 'earliest' } } as const
-    const facts = {
+    const counters = {
       scannedRecords: 0,
       matchedRecords: 0,
       restScannedRecords: 0,
@@ -131,10 +131,14 @@ describe('a scan', () => {
         error: null,
         skipped: { batchCount, offset, reason: 'r' },
       }) as const
-    const first = applyEvents(EMPTY_SCAN, [{ type: 'progress', partitions: [at(1, 5, 2)], ...facts }], input)
+    const first = applyEvents(
+      EMPTY_SCAN,
+      [{ type: 'progress', partitions: [at(1, 5, 2)], ...counters }],
+      input,
+    )
     const next = applyEvents(
       resume(first),
-      [{ type: 'progress', partitions: [at(1, 8, 1), at(0, 3, 1)], ...facts }],
+      [{ type: 'progress', partitions: [at(1, 8, 1), at(0, 3, 1)], ...counters }],
       input,
     )
     expect(skippedBatches(next)).toEqual([

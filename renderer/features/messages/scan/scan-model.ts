@@ -1,4 +1,7 @@
-/** The state of a scan: rows, progress and result. `scan-session.ts` passes the events of the service. */
+/**
+ * The state of a scan: rows, progress and result. `scan-session.ts` feeds it the events from the back end. A scan
+ * consists of several runs if the user resumes it.
+ */
 import type {
   PartitionProgress,
   RecordPreview,
@@ -35,10 +38,10 @@ export interface ScanModel {
   readonly scannedBytes: number
   readonly elapsedMs: number
   readonly end: 'end' | 'limit' | null
-  /** The ranges after the first `restRowCount` rows. The next run reads these ranges. */
+  /** The offset ranges that the next run must read. They were reported when `restRowCount` rows had arrived. */
   readonly rest: readonly ScanRange[]
   readonly restRowCount: number
-  /** Number of `scannedRecords` in `rest`. */
+  /** Number of scanned records that lie within `rest`, and will therefore be read again. */
   readonly restScannedRecords: number
   readonly before: Totals
 }
@@ -100,8 +103,8 @@ export function applyEvents(
 }
 
 /**
- * Returns the start model of a run that continues the previous run. It does not contain rows after the last progress
- * report, and does not count the records in `rest`, because the next run reads them again.
+ * Returns the initial model for resuming a scan. It drops the rows received since the last progress event, and
+ * subtracts the records in `rest` from the counters, because the next run reads both again.
  */
 export function resume(model: ScanModel): ScanModel {
   const rows = model.rows.slice(0, model.restRowCount)

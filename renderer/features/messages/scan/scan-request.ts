@@ -17,11 +17,11 @@ export interface RequestContext {
   readonly connectionId: ConnectionId
   readonly topic: string
   readonly partitionCount: number
-  /** Maximum number of rows without conditions, from the settings. */
+  /** The row limit of an unfiltered scan, from the settings. */
   readonly rowLimit: number
   readonly timeZone: TimeZone
   readonly nowMs: number
-  /** The partition of the key in the conditions; null if it is unknown. */
+  /** The partition that holds the key of a `key = …` condition; null if it is unknown. */
   readonly keyPartition: number | null
   readonly formats: PayloadFormats
 }
@@ -59,7 +59,7 @@ export function requestOf(view: MessagesView, context: RequestContext): ScanRequ
       partitions: [...partitions],
       limit: hasConditions ? MAX_MATCHES : context.rowLimit,
       readLimit: hasConditions && view.scope === 'newest' ? NEWEST_RECORDS : null,
-      filters: filters as RecordFilter[], // the others are problems, which were returned above
+      filters: filters as RecordFilter[], // safe: any error string caused an early return above
       predicate: view.predicate,
       isolation: view.hasUncommitted ? 'readUncommitted' : 'readCommitted',
       formats: context.formats,

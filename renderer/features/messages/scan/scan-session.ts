@@ -55,7 +55,7 @@ export class ScanSession {
   /**
    * The last records that a scan of this range returned. The user can filter them even if the cluster is unreachable.
    */
-  #loaded: { readonly rows: readonly RecordPreview[]; readonly input: ScanInput } | null = null
+  #lastLoadedRows: { readonly rows: readonly RecordPreview[]; readonly input: ScanInput } | null = null
   #abort = new AbortController()
   #gate = new Gate()
 
@@ -69,9 +69,9 @@ export class ScanSession {
     this.#key = key
     this.#rangeKey = rangeKey
     const { model, staleRows, input: before, state } = this.store.get()
-    if (before !== null && model.rows.length > 0) this.#loaded = { rows: model.rows, input: before }
-    if (!isSameRange || before === null || this.#loaded === null) {
-      this.#loaded = null
+    if (before !== null && model.rows.length > 0) this.#lastLoadedRows = { rows: model.rows, input: before }
+    if (!isSameRange || before === null || this.#lastLoadedRows === null) {
+      this.#lastLoadedRows = null
       this.#run(client, { ...IDLE, input, staleRows: model.rows.length > 0 ? model.rows : staleRows })
       return
     }
@@ -81,11 +81,11 @@ export class ScanSession {
       this.#continue(client, input, continuation)
       return
     }
-    const matching = matchingRows(this.#loaded.rows, this.#loaded.input, input)
+    const matching = matchingRows(this.#lastLoadedRows.rows, this.#lastLoadedRows.input, input)
     this.#run(client, {
       ...IDLE,
       input,
-      staleRows: matching?.rows ?? this.#loaded.rows,
+      staleRows: matching?.rows ?? this.#lastLoadedRows.rows,
       staleRowsMatchFilter: matching !== null,
     })
   }
@@ -124,11 +124,13 @@ export class ScanSession {
   clear(): void {
     this.stop()
     this.#key = null
-    this.#loaded = null
+    this.#lastLoadedRows = null
     this.store.set(IDLE)
   }
 
-  /** Reads the remaining ranges of a scan. Does nothing if the scan has reached its read limit. */
+  /**
+   * Resumes a scan with new conditions. If no ranges remain or the scan has a read limit, only shows the filtered rows.
+   */
   #continue(client: AppClient, input: ScanInput, { model, ranges }: Continuation): void {
     const isFinished = ranges.length === 0
     if (isFinished || (input.readLimit !== null && input.from.type !== 'live')) {

@@ -5,7 +5,7 @@ import { formatInteger, plural } from '../../../lib/format-number.ts'
 import type { SkippedPartition } from './scan-model.ts'
 import type { ScanSnapshot } from './scan-session.ts'
 
-/** Maximum number of listed partitions. The other partitions are counted. */
+/** Maximum number of partitions to list. The rest appear as a count. */
 const MAX_NAMED = 5
 
 /** The number of records or matches. After a failure, it describes the loaded rows that the list still shows. */
@@ -22,7 +22,7 @@ export function countText(scan: Omit<ScanSnapshot, 'samples'>, isFiltered: boole
   return plural(scan.input?.from.type === 'live' ? matchCount : model.rows.length, 'record')
 }
 
-/** Returns a list such as `0, 3, 6, 9, 12 and 328 more`. A short list has all partitions. */
+/** Returns a list such as `0, 3, 6, 9, 12 and 328 more`. Short lists are not abbreviated. */
 export function namePartitions(partitions: readonly number[]): string {
   const all = formatPartitions(partitions)
   const moreCount = partitions.length - MAX_NAMED

@@ -14,10 +14,10 @@ onTabClosed((path) => {
   sessions.delete(path)
 })
 
-/** Returns the scan of the tab with this path. After a change of the masking, all scans start again. */
+/** Returns the scan of the tab with this path. When the masking settings change, all scans are discarded. */
 export function sessionOf(path: string, maskingKey: string): ScanSession {
   if (maskingKey !== sessionsMaskingKey) {
-    // React calls this function while it renders, and a store must not change then.
+    // Deferred, because this function runs during rendering, when stores must not change.
     for (const outdated of sessions.values()) queueMicrotask(() => outdated.clear())
     sessions.clear()
     sessionsMaskingKey = maskingKey

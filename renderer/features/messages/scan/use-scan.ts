@@ -16,7 +16,7 @@ export interface Scan extends ScanSnapshot {
 
 /**
  * The scan of the current tab.
- * @param request null: keeps the records as they are. The scan starts again when `key` changes.
+ * @param request The scan to run; it restarts when `request.key` changes. Pass null to keep the current records.
  */
 export function useScan(request: ScanStart | null): Scan {
   const client = useClient()

@@ -1,8 +1,8 @@
-/** Reads the types of form fields from the JSON schema of a payload text (`producing.describeSchema`). */
+/** Derives the types of form fields from the JSON Schema that `producing.describeSchema` returns. */
 import { z } from 'zod'
 import { formatJson, type JsonNode } from '../../../../lib/json-lossless.ts'
 
-/** Maximum number of nested references, unions and required objects. This stops recursive types. */
+/** Maximum nesting depth of references, unions and required objects, so that recursive types terminate. */
 const MAX_DEPTH = 6
 
 /** The keywords that the form uses. Nested schemas are checked when the form shows them. */
@@ -25,7 +25,7 @@ const Keywords = z
   })
   .partial()
 
-/** One type of a field. */
+/** The type of a field, or one branch of its union type. */
 export interface FieldType extends z.infer<typeof Keywords> {
   /** A JSON Schema type, `enum`, or `any` if the form has no control for the type. */
   readonly kind: string
@@ -48,7 +48,8 @@ export function typesOf(schema: unknown, root: unknown, depth = 0): readonly Fie
   if (branches !== undefined) return branches.flatMap((branch) => typesOf(branch, root, depth + 1))
   const symbols = keywords.const === undefined ? keywords.enum : [keywords.const]
   if (symbols !== undefined) return [{ ...keywords, kind: 'enum', enum: symbols }]
-  // Times and 64-bit integers can be strings or integers. The form writes strings, as in the example.
+  // Times and 64-bit integers can be strings or integers. If the schema's example is a string, the form writes strings
+  // too.
   if (String(type) === 'string,integer' && typeof examples?.[0] === 'string')
     return [{ ...keywords, kind: 'string' }]
   return [type ?? (properties === undefined ? 'any' : 'object')].flat().map((kind) => ({ ...keywords, kind }))

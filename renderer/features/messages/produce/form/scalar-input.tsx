@@ -61,7 +61,10 @@ export function ScalarInput({ path, type, node, onChange }: ScalarInputProps) {
   )
 }
 
-/** Other texts, such as `NaN` and the incomplete number `1.`, become strings. */
+/**
+ * Returns true for a valid JSON number. The caller stores other input, such as `NaN` or an incomplete `1.`, as a
+ * string.
+ */
 function isNumber(text: string): boolean {
   const parsed = parseJson(text)
   return parsed.isOk && parsed.root.type === 'number'

@@ -4,7 +4,7 @@ import type { TextProblem } from '../../../../ui/code-editor/code-editor-props.t
 import { FormField } from './form-field.tsx'
 import './value-form.css'
 
-/** A form with more values would delay typing. */
+/** Maximum number of values in the form. More would make typing sluggish. */
 const MAX_VALUES = 300
 
 export interface ValueFormProps {

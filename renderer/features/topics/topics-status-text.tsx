@@ -3,7 +3,7 @@ import { errorMessage } from '../../domain/describe-error.tsx'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { StatusScope } from '../../ui/slots.tsx'
 
-export interface TopicsScopeProps {
+export interface TopicsStatusTextProps {
   readonly shownCount: number
   readonly totalCount: number
   readonly hiddenCount: number
@@ -17,7 +17,7 @@ export interface TopicsScopeProps {
 }
 
 /** The number of shown topics, in the status bar. */
-export function TopicsScope(props: TopicsScopeProps) {
+export function TopicsStatusText(props: TopicsStatusTextProps) {
   const { shownCount, totalCount, hiddenCount, readCount, allCount, updatedAtMs, statsError } = props
   if (updatedAtMs === 0) return null
   return (

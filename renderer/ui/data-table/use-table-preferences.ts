@@ -2,7 +2,7 @@ import { useCallback, useState } from 'react'
 import { readStored, writeStored } from '../../lib/local-store.ts'
 import { type ColumnLayout, DEFAULT_LAYOUT, type Sort } from './columns.ts'
 
-export interface TableMemory {
+export interface TablePreferences {
   readonly layout: ColumnLayout
   readonly sort: Sort | null
   readonly setLayout: (change: (layout: ColumnLayout) => ColumnLayout) => void
@@ -10,7 +10,7 @@ export interface TableMemory {
 }
 
 /** Column widths, visibility and sort order of a table, stored under `storageKey`. */
-export function useTableMemory(storageKey: string, defaultSort: Sort | null): TableMemory {
+export function useTablePreferences(storageKey: string, defaultSort: Sort | null): TablePreferences {
   const [layout, replaceLayout] = useState(
     () => readStored(`table.${storageKey}`, asLayout) ?? DEFAULT_LAYOUT,
   )

@@ -3,10 +3,10 @@ import { useLayoutEffect, useRef } from 'react'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
 import { closeOpenTab, reopenTab, tabStore } from '../../navigation/tab-store.ts'
-import type { FrameActions } from '../command-palette/use-frame-commands.ts'
+import type { ShellActions } from '../command-palette/use-shell-commands.ts'
 import { isKey, isTyping } from '../shortcuts.ts'
 
-export interface FrameKeys extends FrameActions {
+export interface ShellKeys extends ShellActions {
   readonly openPalette: () => void
   /**
    * Returns a function that closes the inspector; null if the inspector is closed, or covered by a dialog or menu.
@@ -15,14 +15,15 @@ export interface FrameKeys extends FrameActions {
 }
 
 /** Handles the global keyboard shortcuts. */
-export function useFrameKeys(keys: FrameKeys): void {
+export function useShellKeys(keys: ShellKeys): void {
   const latest = useRef(keys)
   const router = useRouter()
   const openPage = useOpenPage()
   useLayoutEffect(() => {
     latest.current = keys
   }, [keys])
-  // Runs before the browser shows the window. On a busy machine, an effect could miss the first key.
+  // A layout effect registers the listeners before the first paint. With `useEffect`, a busy machine could miss the
+  // first key press.
   useLayoutEffect(() => {
     const show = (href: string) => router.history.push(href)
     const closeActive = () => {
@@ -32,11 +33,11 @@ export function useFrameKeys(keys: FrameKeys): void {
       else if (next === null) openPage(routes.overview(connectionId))
     }
     const actions: readonly (readonly [string, () => void])[] = [
-      ['mod+shift+p', () => latest.current.togglePlan()],
+      ['mod+shift+p', () => latest.current.toggleChangesPanel()],
       ['mod+j', () => openPage(routes.activity())],
       ['mod+k', () => latest.current.openPalette()],
       ['mod+p', () => latest.current.openPalette()],
-      ['mod+b', () => latest.current.foldNav()],
+      ['mod+b', () => latest.current.toggleSideBar()],
       ['mod+i', () => latest.current.toggleInspector()],
       ['mod+w', closeActive],
       ['alt+w', closeActive],
@@ -55,7 +56,8 @@ export function useFrameKeys(keys: FrameKeys): void {
         return [`alt+${index + 1}`, showTab] as const
       }),
     ]
-    // A dialog closes before the event arrives here, so its Escape would also close the inspector.
+    // An open dialog is already gone when Escape bubbles up to the window. Check for it in the capture phase, so that
+    // the same key press does not also close the inspector.
     let isForDialog = false
     const onKeyDownCapture = (event: KeyboardEvent) => {
       isForDialog = event.key === 'Escape' && latest.current.closeInspector() === null
@@ -63,7 +65,8 @@ export function useFrameKeys(keys: FrameKeys): void {
     const onKeyDown = (event: KeyboardEvent) => {
       if (event.defaultPrevented || isForDialog) return
       const action =
-        actions.find(([shortcut]) => isKey(event, shortcut))?.[1] ?? plainAction(event, latest.current)
+        actions.find(([shortcut]) => isKey(event, shortcut))?.[1] ??
+        actionForUnmodifiedKey(event, latest.current)
       if (action === null || action === undefined) return
       event.preventDefault()
       action()
@@ -78,7 +81,7 @@ export function useFrameKeys(keys: FrameKeys): void {
 }
 
 /** Handles shortcuts without Ctrl, Alt or Cmd. Does nothing while the user types in a text field. */
-function plainAction(event: KeyboardEvent, keys: FrameKeys): (() => void) | null {
+function actionForUnmodifiedKey(event: KeyboardEvent, keys: ShellKeys): (() => void) | null {
   if (isTyping(event) || event.ctrlKey || event.metaKey || event.altKey) return null
   if (event.key === '?') return keys.openHelp
   if (event.key === 'Escape') return keys.closeInspector()

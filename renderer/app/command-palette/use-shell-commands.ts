@@ -6,15 +6,15 @@ import { useSettings } from '../../domain/settings-context.tsx'
 import type { Command } from '../../navigation/feature.ts'
 
 /** Opens and closes parts of the window. */
-export interface FrameActions {
+export interface ShellActions {
   readonly openHelp: () => void
-  readonly foldNav: () => void
+  readonly toggleSideBar: () => void
   readonly toggleInspector: () => void
-  readonly togglePlan: () => void
+  readonly toggleChangesPanel: () => void
 }
 
 /** Commands that control the window. The features provide all other commands. */
-export function useFrameCommands(frame: FrameActions): readonly Command[] {
+export function useShellCommands(shellActions: ShellActions): readonly Command[] {
   const scheme = useComputedColorScheme('light')
   const { settings, update } = useSettings()
   const { changes } = usePlan()
@@ -34,7 +34,7 @@ export function useFrameCommands(frame: FrameActions): readonly Command[] {
       keywords: 'apply plan pending commit discard',
       shortcut: 'mod+shift+p',
       disabledReason: changes.length === 0 ? 'Nothing is staged' : null,
-      run: frame.togglePlan,
+      run: shellActions.toggleChangesPanel,
     },
     {
       id: 'connect',
@@ -54,14 +54,19 @@ export function useFrameCommands(frame: FrameActions): readonly Command[] {
       keywords: 'density compact comfortable height',
       run: () => void update({ density }),
     },
-    { id: 'inspector', title: 'Open or close inspector', shortcut: 'mod+i', run: frame.toggleInspector },
-    { id: 'nav', title: 'Collapse or expand side bar', shortcut: 'mod+b', run: frame.foldNav },
+    {
+      id: 'inspector',
+      title: 'Open or close inspector',
+      shortcut: 'mod+i',
+      run: shellActions.toggleInspector,
+    },
+    { id: 'nav', title: 'Collapse or expand side bar', shortcut: 'mod+b', run: shellActions.toggleSideBar },
     {
       id: 'help',
       title: 'Show keyboard shortcuts',
       keywords: 'help keys',
       shortcut: '?',
-      run: frame.openHelp,
+      run: shellActions.openHelp,
     },
   ]
 }

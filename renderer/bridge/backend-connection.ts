@@ -1,39 +1,39 @@
 /**
- * Connects the UI to its back end. When the connection closes, the link reconnects with growing delays. Until the link
- * is connected again, the store keeps the closed client, so that pages keep their data.
+ * Connects the UI to its back end. When the connection closes, it reconnects with exponential backoff. In the meantime,
+ * the store keeps the closed client, so that pages keep their data.
  */
 import { type AppClient, contract } from '#contract'
 import { createClient } from '#contract/client'
 import type { Transport } from '#contract/envelope'
 import { createStore, type Store } from '../lib/create-store.ts'
-import { type Refusal, refusalOf } from './websocket-transport.ts'
+import { type AuthError, authErrorOf } from './websocket-transport.ts'
 
 const FIRST_RETRY_MS = 250
 const MAX_RETRY_MS = 10_000
 
-export interface LinkState {
+export interface BackendConnectionState {
   readonly state: 'connecting' | 'open' | 'lost'
-  /** The latest client. It may be closed. Null before the first connection. */
+  /** The most recent client, which is closed while the connection is lost. Null before the first connection. */
   readonly client: AppClient | null
   /** Number of failed attempts since the last connection. The loss of the connection counts as the first. */
   readonly failedAttempts: number
   /** Set if the back end is reachable but rejects the access token. */
-  readonly refusal: Refusal | null
+  readonly authError: AuthError | null
 }
 
-export interface HostLink {
-  readonly store: Store<LinkState>
+export interface BackendConnection {
+  readonly store: Store<BackendConnectionState>
   /** Retries immediately instead of waiting for the next attempt. */
   readonly retry: () => void
 }
 
 /** Starts connecting. Calls `openTransport` for every attempt. */
-export function createHostLink(openTransport: () => Promise<Transport>): HostLink {
-  const store = createStore<LinkState>({
+export function createBackendConnection(openTransport: () => Promise<Transport>): BackendConnection {
+  const store = createStore<BackendConnectionState>({
     state: 'connecting',
     client: null,
     failedAttempts: 0,
-    refusal: null,
+    authError: null,
   })
   let timer: ReturnType<typeof setTimeout> | null = null
   let isOpening = false
@@ -50,7 +50,7 @@ export function createHostLink(openTransport: () => Promise<Transport>): HostLin
     if (timer !== null) clearTimeout(timer)
     try {
       const handle = createClient(contract, await openTransport())
-      store.set({ state: 'open', client: handle.client, failedAttempts: 0, refusal: null })
+      store.set({ state: 'open', client: handle.client, failedAttempts: 0, authError: null })
       handle.onClose(() => {
         store.update((link) => ({ ...link, state: 'lost' }))
         schedule()
@@ -60,7 +60,7 @@ export function createHostLink(openTransport: () => Promise<Transport>): HostLin
       store.update((link) => ({
         ...link,
         state: link.client === null ? 'connecting' : 'lost',
-        refusal: refusalOf(error),
+        authError: authErrorOf(error),
       }))
       schedule()
     } finally {
@@ -71,10 +71,10 @@ export function createHostLink(openTransport: () => Promise<Transport>): HostLin
   return { store, retry: () => void open() }
 }
 
-/** Creates a link that always has the given client, for previews and tests. */
-export function createFixedLink(client: AppClient): HostLink {
+/** Creates a connection that always has the given client, for previews and tests. */
+export function createFixedBackendConnection(client: AppClient): BackendConnection {
   return {
-    store: createStore<LinkState>({ state: 'open', client, failedAttempts: 0, refusal: null }),
+    store: createStore<BackendConnectionState>({ state: 'open', client, failedAttempts: 0, authError: null }),
     retry: () => {},
   }
 }
