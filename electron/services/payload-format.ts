@@ -55,7 +55,10 @@ export function decoderFor(format: PayloadFormat): Decoder {
       if (format === 'hex' || format === 'text')
         return { isDecoded: false, reason: 'The selected format shows the bytes.' }
       const { sizeBytes } = FIXED_FORMATS[format]
-      return { isDecoded: false, reason: `The selected format has ${sizeBytes} bytes, not ${bytes.length}.` }
+      return {
+        isDecoded: false,
+        reason: `The selected format needs ${sizeBytes} bytes, but the payload has ${bytes.length}.`,
+      }
     },
   }
 }

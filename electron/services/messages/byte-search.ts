@@ -38,8 +38,8 @@ function compileLiteralSearch(text: string, isCaseSensitive: boolean): ByteSearc
       return index < 0 ? index : Buffer.byteLength(haystack.slice(0, index))
     }
   }
-  // In UTF-8, the bytes of ASCII letters are not part of other characters, so each byte can be read as one character.
-  // Converting short chunks is about five times as fast as converting all bytes to lower case.
+  // The search term is ASCII. ASCII bytes never occur inside a multi-byte UTF-8 character, so decoding as Latin-1 is
+  // safe. Converting short chunks is about five times as fast as converting all bytes to lower case.
   const pattern = new RegExp(text.replaceAll(/[$()*+.?[\\\]^{|}]/g, String.raw`\$&`), 'i')
   return (bytes) => {
     for (let start = 0; start < bytes.length; start += SEARCH_CHUNK_BYTES) {

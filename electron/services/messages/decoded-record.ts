@@ -34,8 +34,7 @@ export class DecodedRecord extends RecordView {
   }
 
   /**
-   * Makes `record` the current record. Returns the id of a schema that must be loaded before the record can be decoded,
-   * or null.
+   * Makes `record` the current record. If a schema must be loaded first, returns its id; otherwise returns null.
    */
   open(record: RecordView): SchemaKey | null {
     this.#decodableParts = NO_PARTS

@@ -9,7 +9,7 @@ import { describeError } from '#broker/base/logger'
 import { AppError } from '#contract/errors'
 import { type ExportOptions, type ExportProgress, exportRecords } from './export-records.ts'
 
-/** Maximum size of a record in the temporary file. DuckDB allocates a multiple of it. */
+/** Maximum size of a record in the temporary file. DuckDB allocates buffers of several times this size. */
 const MAX_RECORD_BYTES = 128 * 1024 * 1024
 
 const DUCKDB_LIMITS = { threads: '1', memory_limit: '1GB' } as const
@@ -21,7 +21,7 @@ const DUCKDB_LIMITS = { threads: '1', memory_limit: '1GB' } as const
 const COLUMNS =
   "{partition:'INTEGER','offset':'BIGINT','timestamp':'BIGINT',key:'VARCHAR',headers:'VARCHAR',value:'VARCHAR',keyEncoding:'VARCHAR',valueEncoding:'VARCHAR'}"
 
-/** @throws AppError as `exportRecords`; unsupported when DuckDB is not available. */
+/** @throws The same errors as `exportRecords`, and AppError unsupported if DuckDB is not available. */
 export async function* exportParquet(options: Omit<ExportOptions, 'format'>): AsyncGenerator<ExportProgress> {
   const { filePath } = options
   if (existsSync(filePath)) throw new AppError('invalid-input', `${filePath} exists already.`)

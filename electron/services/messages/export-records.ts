@@ -1,6 +1,6 @@
 /**
- * Writes the records of a scan to a file. The scan waits while the file is written, which bounds memory use. If an
- * error prevents the export, the incomplete file is deleted. If the user stops the export, the file stays and is valid.
+ * Writes the records of a scan to a file. The scan waits while the file is written, which bounds memory use. If the
+ * export fails, the incomplete file is deleted. If the user stops the export, the file stays and is valid.
  */
 import { type FileHandle, open, rm } from 'node:fs/promises'
 import { AppError } from '#contract/errors'

@@ -2,10 +2,10 @@ import { describe, expect, it, vi } from 'vitest'
 import { ManualClock } from '#broker/base/clock'
 import type { RangeInput } from '#contract/messages'
 import { estimateHistogram } from './histogram.ts'
-import type { PlanSource } from './scan-ranges.ts'
+import type { ScanPlanClient } from './scan-ranges.ts'
 
 /** A topic whose partitions have records at these times. */
-function topicWith(partitions: readonly (readonly number[])[]): PlanSource {
+function topicWith(partitions: readonly (readonly number[])[]): ScanPlanClient {
   return {
     metadata: async () =>
       ({
@@ -65,7 +65,7 @@ describe('the histogram of a topic', () => {
     expect(found.counts).toEqual([15, 15, 15, 15, 15, 15, 15, 15, 15, 15])
   })
 
-  it('sends no lookups for the bars of a gap between records', async () => {
+  it('skips the offset lookups for time ranges without records', async () => {
     const source = topicWith([[1_000, 100_999], [1_000]])
     const listOffsets = vi.spyOn(source.admin, 'listOffsets')
     const options = { signal: new AbortController().signal, clock: new ManualClock() }
@@ -88,7 +88,7 @@ describe('the histogram of a topic', () => {
     })
   })
 
-  it('shortens the time range if the records fill a small part of the bars', async () => {
+  it('shortens the time range if most bars would be empty', async () => {
     const found = await estimate([timestampsEvery(10, 1_000)], { from: { type: 'offset', offset: 990 } })
     expect(found.recordCount).toBe(10)
     expect(found.counts.filter((count) => count > 0).length).toBeGreaterThan(5)

@@ -5,7 +5,7 @@
 import type { OffsetRange } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import type { Histogram, RangeInput, ScanInput } from '#contract/messages'
-import { type PlanSource, planScan } from './scan-ranges.ts'
+import { planScan, type ScanPlanClient } from './scan-ranges.ts'
 
 /** Maximum number of parallel requests to each leader. */
 const MAX_PARALLEL_LOOKUPS = 8
@@ -23,13 +23,13 @@ const MAX_TIMESTAMP = -3
 
 /** If the records fill less than this fraction of the bars, the time range is narrowed. */
 const MIN_FILLED_FRACTION = 0.25
-/** Maximum number of times that the boundaries are calculated. */
+/** Maximum number of counting passes. Each pass narrows the time range. */
 const MAX_ROUNDS = 4
 
 type OffsetRow = Awaited<ReturnType<typeof offsetsAt>>[number]
 
-interface Lookup {
-  readonly source: PlanSource
+interface LookupContext {
+  readonly source: ScanPlanClient
   readonly input: RangeInput
   readonly signal: AbortSignal
   readonly ranges: readonly OffsetRange[]
@@ -37,16 +37,16 @@ interface Lookup {
 
 /** @throws AppError not-found, invalid-input; KafkaError. */
 export async function estimateHistogram(
-  source: PlanSource,
+  source: ScanPlanClient,
   input: RangeInput & { readonly bucketCount: number },
   { signal, clock }: { readonly signal: AbortSignal; readonly clock: Pick<Clock, 'nowMs'> },
 ): Promise<Histogram> {
-  const plan = await planScan(source, asScan(input), signal)
+  const plan = await planScan(source, toScanInput(input), signal)
   const nonEmptyRanges = plan.ranges.filter(({ from, to }) => from < to)
   const recordCount = nonEmptyRanges.reduce((sum, { from, to }) => sum + to - from, 0)
   const missingPartitions = plan.unreadable.map(({ partition }) => partition)
   if (recordCount === 0) return { fromMs: 0, toMs: 0, counts: [], recordCount, missingPartitions }
-  const lookup = { source, input, signal, ranges: sampleOf(nonEmptyRanges) }
+  const lookup = { source, input, signal, ranges: samplePartitions(nonEmptyRanges) }
   let span = await timeSpan(lookup, clock.nowMs())
   let counts = await countPerBucket(lookup, bucketBoundaries(span, input.bucketCount))
   for (let round = 1; round < MAX_ROUNDS; round += 1) {
@@ -65,12 +65,12 @@ export async function estimateHistogram(
   }
 }
 
-function asScan(input: RangeInput): ScanInput {
+function toScanInput(input: RangeInput): ScanInput {
   return { ...input, order: 'oldest', limit: 1, readLimit: null, filters: [], predicate: '' }
 }
 
 /** Returns at most `MAX_SAMPLED_PARTITIONS` partitions, evenly spaced. */
-function sampleOf(ranges: readonly OffsetRange[]): readonly OffsetRange[] {
+function samplePartitions(ranges: readonly OffsetRange[]): readonly OffsetRange[] {
   const step = Math.max(1, ranges.length / MAX_SAMPLED_PARTITIONS)
   return ranges.filter((_, index) => Math.floor(index / step) !== Math.floor((index - 1) / step))
 }
@@ -82,7 +82,7 @@ interface TimeSpan {
 }
 
 /** Returns the time of the first and of the last record. Both are clamped to the requested range. */
-async function timeSpan(lookup: Lookup, nowMs: number): Promise<TimeSpan> {
+async function timeSpan(lookup: LookupContext, nowMs: number): Promise<TimeSpan> {
   const [firstTimestamps, lastTimestamps] = await Promise.all([
     timestampsAt(lookup, 0),
     timestampsAt(lookup, MAX_TIMESTAMP),
@@ -99,12 +99,12 @@ async function timeSpan(lookup: Lookup, nowMs: number): Promise<TimeSpan> {
  * Returns the timestamp of the record that ListOffsets finds in each partition. Omits partitions without such a record,
  * and partitions whose leader fails.
  */
-async function timestampsAt(lookup: Lookup, timestampMs: number): Promise<readonly number[]> {
+async function timestampsAt(lookup: LookupContext, timestampMs: number): Promise<readonly number[]> {
   const rows = await offsetsAt(lookup, timestampMs)
   return rows.flatMap((row) => (row.error === null && row.timestampMs >= 0 ? [Number(row.timestampMs)] : []))
 }
 
-function offsetsAt({ source, input, signal, ranges }: Lookup, timestampMs: number) {
+function offsetsAt({ source, input, signal, ranges }: LookupContext, timestampMs: number) {
   return source.admin.listOffsets(
     ranges.map(({ partition }) => ({ topic: input.topic, partition, timestampMs })),
     { signal, isolation: input.isolation, timeoutMs: LOOKUP_TIMEOUT_MS },
@@ -117,8 +117,11 @@ function bucketBoundaries({ fromMs, toMs }: TimeSpan, bucketCount: number): read
   return Array.from({ length: bucketCount - 1 }, (_, index) => Math.round(fromMs + width * (index + 1)))
 }
 
-/** Returns the number of records between the boundaries for all partitions of the lookup. */
-async function countPerBucket(lookup: Lookup, boundaries: readonly number[]): Promise<readonly number[]> {
+/** Returns the record count of each bucket, summed over the sampled partitions. */
+async function countPerBucket(
+  lookup: LookupContext,
+  boundaries: readonly number[],
+): Promise<readonly number[]> {
   const { ranges } = lookup
   const offsetsByTime = await findOffsets(lookup, [...new Set(boundaries)])
   const offsets = boundaries.map((boundary) =>
@@ -132,11 +135,11 @@ async function countPerBucket(lookup: Lookup, boundaries: readonly number[]): Pr
 }
 
 /**
- * Returns the first offset at or after each time, for each partition. `timesMs` must be ascending. A lookup makes the
- * broker read a batch. So if an earlier lookup has found a record at or after a time, that record is used again.
+ * Returns the first offset at or after each time, for each partition. `timesMs` must be ascending. Each lookup makes
+ * the broker read a batch, so a lookup is skipped if the previous result is already at or after the requested time.
  */
 async function findOffsets(
-  lookup: Lookup,
+  lookup: LookupContext,
   timesMs: readonly number[],
 ): Promise<ReadonlyMap<number, readonly number[]>> {
   const offsetsByTime = new Map<number, readonly number[]>()

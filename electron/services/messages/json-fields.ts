@@ -38,7 +38,7 @@ export interface ByteRange {
   readonly end: number
 }
 
-/** Receives a field of the outer object: the positions of its key, with quotes, and the end of its value. */
+/** Called for each top-level field with the start and end of its key (including quotes) and the end of its value. */
 type FieldVisitor = (keyStart: number, keyEnd: number, valueEnd: number) => void
 
 /**
@@ -57,7 +57,7 @@ export function jsonFields(range: ByteRange, names: readonly Buffer[]): string |
   return objectEnd !== INVALID && skipSpace(range, objectEnd) === end ? `{${fields}}` : null
 }
 
-/** A key with an escape can decode to any name, so its field is kept. */
+/** Also returns true for a key that contains an escape sequence, because it might decode to one of the names. */
 function isSelectedKey({ bytes, start, end }: ByteRange, names: readonly Buffer[]): boolean {
   for (const name of names) {
     let index = name.length === end - start ? 0 : name.length + 1

@@ -29,7 +29,7 @@ it('a live tail reports the error of a partition until the partition can be read
   const partition: FakePartition = { timestamps: [0, 10], error: new KafkaError('NOT_LEADER_OR_FOLLOWER') }
   const source = clientOn([partition])
   const fetchBatches: typeof source.fetchBatches = async (query) => {
-    await nextTurn() // an empty response also takes time
+    await nextTurn() // yields to the event loop, as a real fetch does
     return source.fetchBatches(query)
   }
   const client = { ...source, fetchBatches }
@@ -85,7 +85,7 @@ it('a live tail reads only new records from a partition that initially had no le
   const leaderlessPartition = { timestamps: [0, 10, 20], leaderId: -1 }
   const source = clientOn([{ timestamps: [5] }, leaderlessPartition])
   const fetchBatches: typeof source.fetchBatches = async (query) => {
-    await nextTurn() // an empty response also takes time
+    await nextTurn() // yields to the event loop, as a real fetch does
     return source.fetchBatches(query)
   }
   const abort = new AbortController()

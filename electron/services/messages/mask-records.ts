@@ -57,7 +57,10 @@ function maskPreview<
   return { ...preview, text: maskText(preview.text, masker, preview.isTruncated) }
 }
 
-/** A masking pattern can miss a value that is cut off, so up to this many trailing characters are removed. */
+/**
+ * Truncation can split a sensitive value so that no pattern matches it. Up to this many trailing characters are
+ * therefore removed.
+ */
 const MAX_TRIMMED_CHARACTERS = 256
 
 function maskText(text: string, masker: Masker, isTruncated = false): string {

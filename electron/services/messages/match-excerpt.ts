@@ -2,7 +2,7 @@
 import type { PayloadPreview, RecordFilter } from '#contract/messages'
 import { compileByteSearch } from './byte-search.ts'
 
-/** Bytes before the match, and bytes of the whole excerpt. */
+/** Size of the context before the match, and total size of the excerpt. */
 const BYTES_BEFORE_MATCH = 64
 const EXCERPT_BYTES = 512
 

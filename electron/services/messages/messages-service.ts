@@ -1,4 +1,4 @@
-/** The `messages` service. It looks up offsets itself, and reads records in the reader thread. */
+/** The `messages` service. Offset lookups run in this thread; reading records is delegated to the reader thread. */
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import { AUTOMATIC_FORMATS } from '#contract/messages'

@@ -18,7 +18,7 @@ describe('previewOf', () => {
     expect(previewOf(bytesOf(hex), format)).toMatchObject({ kind: 'text', text, isTruncated: false })
   })
 
-  it('returns the bytes of text if the format is hex', () => {
+  it('shows a text payload as hex digits if the format is hex', () => {
     expect(previewOf(Buffer.from('AB'), 'hex')).toMatchObject({ kind: 'binary', text: '41 42' })
   })
 
@@ -34,6 +34,6 @@ it('payloadOf explains why a payload does not have the selected format', async (
     kind: 'binary',
     text: null,
     base64: 'AQI=',
-    undecodedReason: 'The selected format has 8 bytes, not 2.',
+    undecodedReason: 'The selected format needs 8 bytes, but the payload has 2.',
   })
 })

@@ -26,9 +26,9 @@ export function compilePayloadSearch(text: string, isCaseSensitive: boolean): Pa
 }
 
 /**
- * Returns the longest run of unescaped ASCII characters in the search term, because its bytes are the same in all
- * payloads. A case-insensitive search also excludes `i` and `k`, which are the lower-case forms of two non-ASCII
- * letters.
+ * Returns the longest substring of the search term that is ASCII and needs no JSON escaping. Such a substring has the
+ * same bytes before and after decoding. A case-insensitive search also splits at `i` and `k`, because two non-ASCII
+ * letters (U+0130 and the Kelvin sign) lower-case to them.
  */
 function longestLiteralRun(text: string, isCaseSensitive: boolean): string {
   const runs = text.split(isCaseSensitive ? /[^ !#-[\]-~]/ : /[^ !#-[\]-~]|[ik]/i)
@@ -36,8 +36,8 @@ function longestLiteralRun(text: string, isCaseSensitive: boolean): string {
 }
 
 /**
- * A search term can begin inside a JSON escape sequence, such as `\n` or `\u001f`. These characters are not in the
- * payload.
+ * A search term can begin inside a JSON escape sequence, such as `\n` or `\u001f`. The characters of the escape
+ * sequence do not occur in the raw payload, so they are stripped from the term.
  */
 const PARTIAL_ESCAPE = /^(?:[bfnrt]|u?0{0,2}[01]?[\da-f]?)/i
 
@@ -56,7 +56,10 @@ function mayMatchGeneratedText(text: string): boolean {
   )
 }
 
-/** Returns true if a name in the schema contains the search term, or if decoding changes the bytes of its strings. */
+/**
+ * The returned test is true if a name in the schema contains the search term. It is also true if the codec transforms
+ * strings, because the raw bytes then cannot rule out a match.
+ */
 function compileNameSearch(text: string): (codec: SchemaCodec) => boolean {
   const resultsByCodec = new WeakMap<SchemaCodec, boolean>()
   const lowerCase = text.toLowerCase()

@@ -118,7 +118,7 @@ export function* splitPayload({ kind, text, base64, undecodedReason }: Payload):
   }
 }
 
-/** A text that starts with `{` or `[` counts as JSON, because the text of a preview can be incomplete. */
+/** A truncated preview cannot be parsed, so any text that starts with `{` or `[` counts as JSON. */
 function looksLikeJson(text: string): boolean {
   return /^\s*[{[]/.test(text) || (text.length < PREVIEW_CHARACTERS && isJson(text))
 }

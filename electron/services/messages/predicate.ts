@@ -10,8 +10,8 @@ import { jsonFields } from './json-fields.ts'
 import type { RecordTest } from './record-filter.ts'
 
 /**
- * A failed dynamic import returns an error object of this process. A condition could use this object to escape the
- * sandbox.
+ * Conditions must not use `import`: a failed dynamic import rejects with an error object from outside the sandbox,
+ * which would allow an escape.
  */
 const IMPORT_KEYWORD = /\bimport\b/
 
@@ -52,7 +52,7 @@ interface UsedParts {
   readonly usesKey: boolean
   readonly usesValue: boolean
   readonly usesHeaders: boolean
-  /** Fields of the value; null for the whole value. */
+  /** The top-level fields that the condition reads, or null if it needs the whole value. */
   readonly fields: readonly Buffer[] | null
 }
 
@@ -143,7 +143,7 @@ function isTypeError(cause: unknown): boolean {
   return typeof cause === 'object' && cause !== null && Reflect.get(cause, 'name') === 'TypeError'
 }
 
-/** Errors from the context are not instances of `Error` in this process, so only their message is read. */
+/** Errors thrown inside the sandbox fail `instanceof Error`, so this reads the `message` property directly. */
 function errorMessageOf(cause: unknown): string {
   const message: unknown = typeof cause === 'object' && cause !== null ? Reflect.get(cause, 'message') : cause
   return typeof message === 'string'

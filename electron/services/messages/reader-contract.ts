@@ -1,6 +1,6 @@
 /**
- * The methods of the reader thread. The app and the thread have the same version, so the inputs and outputs are not
- * validated.
+ * The methods of the reader thread. The caller and the thread come from the same build, so the inputs and outputs are
+ * not validated.
  */
 import { z } from 'zod'
 import type { RecordAddress } from '#broker'
@@ -35,7 +35,7 @@ const errors = ['not-connected', 'timeout', 'not-found', 'broker-error', 'invali
 export const readerContract = {
   records: {
     scan: stream({
-      doc: 'As messages.scan.',
+      doc: 'Same as messages.scan.',
       input: z.custom<ScanCall>(),
       item: z.custom<ScanEvent>(),
       errors: [...errors],
@@ -48,13 +48,13 @@ export const readerContract = {
       errors: [...errors],
     }),
     get: query({
-      doc: 'As messages.get.',
+      doc: 'Same as messages.get.',
       input: z.custom<GetCall>(),
       output: z.custom<RecordDetail>(),
       errors: [...errors],
     }),
     readValue: stream({
-      doc: 'As messages.readValue.',
+      doc: 'Same as messages.readValue.',
       input: z.custom<GetCall>(),
       item: z.custom<ValuePart>(),
       errors: [...errors],

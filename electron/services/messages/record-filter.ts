@@ -27,7 +27,7 @@ function isTextSearch({ type }: FilterTarget, operator: FilterOperator): boolean
   return operator === 'contains' && (type === 'any' || type === 'key' || type === 'value')
 }
 
-/** Searches the key, the value and the headers separately, so that a match is always within one of them. */
+/** Searches the key, the value and the headers separately, so that a match never spans two of them. */
 function textSearch({ target, value, isCaseSensitive }: RecordFilter): RecordTest {
   if (value === '') return { canMatch: () => true, matches: () => true }
   const search = compileByteSearch(value, isCaseSensitive)
@@ -55,7 +55,7 @@ function targetTest(filter: RecordFilter): RecordTest {
   const condition = compileTextTest(filter)
   if (target.type === 'field') return fieldTest({ ...filter, path: target.path }, condition)
   if (target.type === 'header' && filter.operator === 'exists') {
-    // A header with a null value exists too.
+    // A header with a null value still counts as existing.
     return {
       canMatch: () => true,
       matches: (record) => record.headers().some(({ key }) => key === target.name),
@@ -75,7 +75,7 @@ function fieldTest(
   const isSearch = operator === 'contains' || operator === 'equals'
   const canContain = compilePayloadSearch(isSearch ? value : '', isCaseSensitive)
   const fieldName = path.findLast((name) => !/^\d+$/.test(name))
-  // Names with special characters can be escaped in JSON, so their bytes are unknown.
+  // Skip batches that lack the field name. This works only for plain names, because JSON can escape special characters.
   const search =
     fieldName !== undefined && /^[\w-]+$/.test(fieldName) ? compileByteSearch(fieldName, true) : null
   return {

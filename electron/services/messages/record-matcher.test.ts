@@ -40,12 +40,12 @@ function matchingOffsets(
   const records = new BatchRecords(batch, readBatchHeader(batch, 0))
   const offsets: number[] = []
   const decoded = new DecodedRecord(formats)
-  const canBatchMatch = matcher.canMatch(records.view.bytes) || decoded.mayNeedDecoding(records.view.bytes)
+  const batchMayMatch = matcher.canMatch(records.view.bytes) || decoded.mayNeedDecoding(records.view.bytes)
   matcher.run(() => {
     while (records.next())
       if (matcher.matches(decoded.decodedView(records.view), 3)) offsets.push(records.view.offset)
   })
-  if (offsets.length > 0) expect(canBatchMatch).toBe(true)
+  if (offsets.length > 0) expect(batchMayMatch).toBe(true)
   return offsets
 }
 
@@ -180,7 +180,7 @@ describe('a JavaScript condition', () => {
     expect(matchingOffsets({ predicate: "value?.hasOwnProperty('items')" })).toEqual([0])
   })
 
-  it('reads no fields of a value that begins like an object and is not valid JSON', () => {
+  it('treats a malformed JSON object as a string', () => {
     const records = [
       { key: 'k', value: '{"customer":"c-1","total":', headers: [] },
       { key: 'k', value: '{"customer":"c-1"}', headers: [] },
@@ -216,7 +216,7 @@ describe('a JavaScript condition', () => {
   })
 })
 
-describe('a selected format', () => {
+describe('with an explicit key format', () => {
   const keyOf = (value: bigint) => {
     const bytes = Buffer.alloc(8)
     bytes.writeBigInt64BE(value)

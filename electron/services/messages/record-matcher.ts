@@ -6,7 +6,7 @@ import { compilePredicate } from './predicate.ts'
 import { compileFilter, type RecordTest } from './record-filter.ts'
 import { TimeLimit, TimeLimitError } from './time-limit.ts'
 
-/** Time limit for evaluating the conditions on one slice of records. A slice normally takes a few milliseconds. */
+/** Time limit for one call of `run`, which normally takes a few milliseconds. */
 const MAX_SLICE_MS = 2_000
 
 export class RecordMatcher {

@@ -1,6 +1,6 @@
 import type { RecordPreview } from '#contract/messages'
 
-/** Estimated memory of a row without its texts, and of one character. */
+/** Memory estimates: the fixed overhead of a row, and the size of one character. */
 const ROW_BYTES = 256
 const CHARACTER_BYTES = 2
 
@@ -36,7 +36,7 @@ export class RowBuffer {
     if (row === undefined) return undefined
     this.#startIndex += 1
     this.#subtractSize(row)
-    // Frees the memory when half of the rows were removed. On average, this takes constant time per row.
+    // Compacts the array when half of its rows have been removed, which takes amortized constant time per row.
     if (this.#startIndex * 2 > this.#rows.length) {
       this.#rows = this.#rows.slice(this.#startIndex)
       this.#startIndex = 0

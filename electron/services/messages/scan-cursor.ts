@@ -1,7 +1,7 @@
 /**
  * The state of one partition in a scan: the position, and the rows that wait to be merged. An oldest-first scan reads
- * the range once. A newest-first scan starts at the end of the range. It reads one window of offsets after another,
- * each from its first to its last offset. Rows are returned in offset order, or in the reverse order.
+ * the range once. A newest-first scan starts at the end of the range. Kafka can only fetch forward, so that scan steps
+ * backward in windows of offsets, reads each window forward, and returns its rows in reverse.
  */
 
 import type { PartitionReader, UnreadableBatch } from '#broker'
@@ -52,9 +52,12 @@ export class PartitionCursor {
   /** Records that were tested, and the matches among them. A record that the scan reads twice counts once. */
   scannedRecords = 0
   matchedRecords = 0
-  /** For each row, `scannedRecords` when it was added. Offsets cannot give this number, because they can have gaps. */
+  /**
+   * The ordinal of each row: the value of `scannedRecords` when the row was added. It cannot be derived from the
+   * offset, because offsets can have gaps.
+   */
   readonly #ordinals = new WeakMap<RecordPreview, number>()
-  /** The ordinal before the first record of the current window. */
+  /** The value of `scannedRecords` at the start of the current window. */
   #windowOrdinal = 0
   readonly #direction: Direction
   readonly #bufferLimit: BufferLimit
@@ -121,7 +124,7 @@ export class PartitionCursor {
     return this.#direction === 'forward' ? this.reader.offset - this.#from : this.#to - this.#unreadEndOffset
   }
 
-  /** The range after the returned rows, where another scan can continue. Null at the end. */
+  /** The offsets whose rows have not been returned yet, from which a later scan can resume. Null if none remain. */
   get remainingRange(): ScanRange | null {
     const { partition } = this
     if (this.#direction === 'forward') {
@@ -133,7 +136,7 @@ export class PartitionCursor {
     return to > this.#from ? { partition, from: this.#from, to } : null
   }
 
-  /** Number of `scannedRecords` in `remainingRange`. A scan that continues this scan reads them again. */
+  /** Number of scanned records that lie within `remainingRange`. A resumed scan reads them again. */
   get restScannedRecords(): number {
     const { first, last } = this.rows
     if (this.#direction === 'forward')
@@ -154,7 +157,7 @@ export class PartitionCursor {
     this.reader.seek({ offset: this.#windowStart, endOffset: this.#unreadEndOffset })
   }
 
-  /** Stores the timestamp of a record. The record does not have to match. */
+  /** Tracks the timestamp of every scanned record, whether or not it matches. */
   trackTimestamp(timestampMs: Int64): void {
     if (this.#direction === 'forward') this.lastReadTimestampMs = timestampMs
     else this.#windowFirstTimestampMs ??= timestampMs
@@ -173,7 +176,7 @@ export class PartitionCursor {
       this.#windowRows.length >= this.#bufferLimit.rows * 2 ||
       this.#windowRows.sizeBytes >= this.#bufferLimit.bytes * 2
     ) {
-      // Only the last rows are needed next. The other rows are read again later.
+      // The buffer is full. Keep the newest rows, which are returned first; a later window rereads the dropped ones.
       const rowCount = this.#windowRows.length
       this.#windowRows.keepLast(this.#bufferLimit)
       this.matchedRecords -= rowCount - this.#windowRows.length
@@ -220,7 +223,7 @@ export class PartitionCursor {
     this.reader.isPaused = true
   }
 
-  /** Continues a live tail at the first record of a new topic with the same name. */
+  /** Restarts a live tail at offset 0 after the topic was deleted and recreated. */
   restart(): void {
     this.#from = 0
     this.rows = new RowBuffer()

@@ -9,15 +9,15 @@ export interface MergeOptions {
   /** Called for a partition whose buffer is empty. Returns true if the merge must wait for its next row. */
   readonly waitsFor: (cursor: PartitionCursor) => boolean
   /**
-   * True if the scan has conditions. A partition can then have no match for a long time. The merge therefore uses the
+   * True if the scan has conditions. A partition may then go a long time without a match. The merge therefore uses the
    * timestamp of the last record read instead of waiting for a match. Timestamps usually increase with the offsets.
    */
   readonly isFiltered: boolean
 }
 
 /**
- * Returns the next rows in scan order. Returns no rows while another partition could still return an earlier row, or a
- * later row in a newest-first scan. Rows with equal timestamps are sorted by partition.
+ * Returns the next rows in scan order. Stops when another partition could still produce a row that comes first in scan
+ * order. Rows with equal timestamps are sorted by partition.
  */
 export function takeMerged(cursors: readonly PartitionCursor[], options: MergeOptions): RecordPreview[] {
   const rows: RecordPreview[] = []
@@ -44,7 +44,7 @@ function nextCursor(
     const head = isForward ? cursor.rows.first : cursor.rows.last
     if (head !== undefined) {
       const timestampMs = int64FromJson(head.timestampMs)
-      // Cursors are in partition order. A newest-first scan uses the reverse order.
+      // On equal timestamps, the lowest partition wins; in a newest-first scan, the highest.
       if (
         best === null ||
         precedes(timestampMs, best.timestampMs) ||

@@ -11,7 +11,7 @@ import { clampInt64, int64FromJson } from '#broker/base/int64'
 import { AppError } from '#contract/errors'
 import type { ScanInput, ScanRange } from '#contract/messages'
 
-/** Time limit of the requests for offsets. */
+/** Timeout of the offset lookups. */
 const PLAN_TIMEOUT_MS = 8_000
 
 /** A partition that cannot be read, with the reason. */
@@ -39,15 +39,19 @@ export interface ScanPlan {
 const LIVE_BACKLOG_RECORDS = 50
 
 /** The functions of the Kafka client that are needed to calculate the ranges. */
-export interface PlanSource extends Pick<KafkaClient, 'metadata'> {
+export interface ScanPlanClient extends Pick<KafkaClient, 'metadata'> {
   readonly admin: Pick<KafkaClient['admin'], 'listOffsets' | 'listGroupOffsets'>
 }
 
 /** @throws AppError not-found, invalid-input; KafkaError. */
-export async function planScan(source: PlanSource, input: ScanInput, signal: AbortSignal): Promise<ScanPlan> {
+export async function planScan(
+  source: ScanPlanClient,
+  input: ScanInput,
+  signal: AbortSignal,
+): Promise<ScanPlan> {
   if (input.ranges?.length === 0) return { ranges: [], unreadable: [], deferredRanges: [], isLimited: false }
   const topic = await findTopic(source, input.topic, { signal, isFresh: true })
-  // A live tail also continues with partitions that it could not read before.
+  // A resumed live tail also retries partitions that were unreadable, so it is not limited to `input.ranges`.
   const requestedRanges = input.from.type === 'live' ? undefined : input.ranges
   const requestedPartitions = requestedRanges?.map(({ partition }) => partition) ?? input.partitions
   const options = { signal, timeoutMs: PLAN_TIMEOUT_MS }
@@ -74,7 +78,7 @@ export async function planScan(source: PlanSource, input: ScanInput, signal: Abo
         const requestedRange = requestedRangeByPartition.get(range.partition)
         return requestedRange === undefined
           ? liveRange(range, plan.ranges.length)
-          : unboundedRange(clip(range, { from: requestedRange.from }))
+          : unboundedRange(clampRange(range, { from: requestedRange.from }))
       }),
       unreadable,
       deferredRanges,
@@ -82,7 +86,7 @@ export async function planScan(source: PlanSource, input: ScanInput, signal: Abo
     }
   }
   const clippedRanges = plan.ranges.map((range) =>
-    clip(
+    clampRange(
       range,
       requestedRangeByPartition.get(range.partition) ?? { from: committedOffsets.get(range.partition) },
     ),
@@ -114,8 +118,8 @@ function limitRanges(
   }
 }
 
-/** Returns the part of the range from `from` to `to`. */
-function clip(
+/** Clamps the range to `bounds`. */
+function clampRange(
   { partition, from, to }: OffsetRange,
   bounds: { readonly from?: number | undefined; readonly to?: number | undefined },
 ): OffsetRange {
@@ -137,9 +141,9 @@ function unboundedRange({ partition, from, to }: OffsetRange): PlannedRange {
  * Returns the range of a partition that had no leader when the live tail started. It begins with the first record since
  * `startMs`. Returns null if the partition still cannot be read. @throws KafkaError.
  */
-export async function planLatePartition(
-  source: PlanSource,
-  { input, partition, startMs }: LatePartition,
+export async function planRecoveredPartition(
+  source: ScanPlanClient,
+  { input, partition, startMs }: RecoveredPartition,
   signal: AbortSignal,
 ): Promise<PlannedRange | null> {
   const { ranges } = await planRanges(
@@ -157,7 +161,7 @@ export async function planLatePartition(
   return range === undefined ? null : unboundedRange(range)
 }
 
-interface LatePartition {
+interface RecoveredPartition {
   readonly input: Pick<ScanInput, 'topic' | 'isolation'>
   readonly partition: TopicMetadata['partitions'][number]
   readonly startMs: number
@@ -165,7 +169,7 @@ interface LatePartition {
 
 /** Returns the committed offset of a consumer group for each partition. @throws AppError if it has none. */
 async function fetchGroupOffsets(
-  source: PlanSource,
+  source: ScanPlanClient,
   { from, topic }: ScanInput,
   options: { readonly signal: AbortSignal; readonly timeoutMs: number },
 ): Promise<ReadonlyMap<number, number>> {
@@ -217,7 +221,7 @@ function endOf({ to, ranges }: ScanInput): RangeEnd {
 }
 
 function startOf({ from, ranges }: ScanInput): RangeStart {
-  // A continued scan has explicit ranges. The log start offset is needed only to skip deleted records.
+  // A resumed scan has explicit ranges. The log start offset is needed only to skip deleted records.
   if (ranges !== undefined) return { type: 'earliest' }
   switch (from.type) {
     case 'earliest':

@@ -1,7 +1,7 @@
 /**
  * Reads the records of a scan and creates their rows. It has one cursor for each partition. It decodes records for a
- * few milliseconds at a time, so that other work in the thread can run. If a partition cannot be read for some time, it
- * fails with the reason, and the scan continues with the other partitions.
+ * few milliseconds at a time, so that other work in the thread can run. If a partition stays unreadable for
+ * `MAX_FAILING_MS`, it is marked as failed, and the scan continues with the other partitions.
  */
 import {
   type BatchFilter,
@@ -27,7 +27,7 @@ import { compileExcerpts, type ExcerptAdder } from './match-excerpt.ts'
 import { RecordMatcher } from './record-matcher.ts'
 import { rowOf } from './record-rows.ts'
 import { type CursorOptions, PartitionCursor } from './scan-cursor.ts'
-import { type PlanSource, planLatePartition, type ScanPlan } from './scan-ranges.ts'
+import { planRecoveredPartition, type ScanPlan, type ScanPlanClient } from './scan-ranges.ts'
 
 /** Maximum decoding time before the scan yields to the event loop. */
 const SLICE_MS = 16
@@ -51,7 +51,10 @@ const MAX_BUFFERED_BYTES = 64 * 1024 * 1024
 /** Maximum number of rows that were read and not returned yet, for all partitions. */
 const MAX_BUFFERED_ROWS = 100_000
 
-/** A partition can buffer this multiple of (limit ÷ partition count), and at least `MIN_PARTITION_BUFFER_ROWS` rows. */
+/**
+ * Each partition buffers up to this factor times its share of the row limit, but at least `MIN_PARTITION_BUFFER_ROWS`
+ * rows.
+ */
 const PARTITION_BUFFER_FACTOR = 4
 const MIN_PARTITION_BUFFER_ROWS = 16
 
@@ -59,7 +62,7 @@ const MIN_PARTITION_BUFFER_ROWS = 16
 const FIRST_WINDOW_EXTRA_OFFSETS = 10
 
 /** The parts of a client that a scan needs. */
-export type ScanSource = PlanSource & ConstructorParameters<typeof RecordReader>[0]
+export type ScanSource = ScanPlanClient & ConstructorParameters<typeof RecordReader>[0]
 
 export interface ScanRunOptions {
   readonly client: ScanSource
@@ -68,7 +71,7 @@ export interface ScanRunOptions {
   readonly random: Random
   /** The schemas of the registry. By default, payloads with a schema are shown as bytes. */
   readonly schemas?: SchemaDecoders | null
-  /** Records have arrived, or a fetch is due. Call `advance`. */
+  /** Called when records arrive or a fetch is due. The owner must then call `advance`. */
   readonly onChange: () => void
   /** Creates the row of a record. Default: `rowOf`. */
   readonly toRow?: typeof rowOf
@@ -92,8 +95,8 @@ export class ScanRun {
   readonly #cursorOptions: CursorOptions
   readonly #cursors = new Map<PartitionReader, PartitionCursor>()
   /** Partitions that were unreadable when the scan started. The value is the start offset, or null if it is unknown. */
-  readonly #latePartitions: Map<number, number | null>
-  /** Late partitions whose offsets are being read. */
+  readonly #unreadablePartitions: Map<number, number | null>
+  /** Unreadable partitions that have a leader again and whose offset lookup is in progress. */
   readonly #openingPartitions = new Set<number>()
   readonly #client: ScanSource
   readonly #startMs: number
@@ -110,7 +113,7 @@ export class ScanRun {
     this.#startMs = clock.nowMs()
     const startOf = (partition: number) =>
       plan.deferredRanges.find((range) => range.partition === partition)?.from
-    this.#latePartitions = new Map(
+    this.#unreadablePartitions = new Map(
       plan.unreadable.map(({ partition }) => [partition, startOf(partition) ?? null]),
     )
     this.#matcher = new RecordMatcher(input)
@@ -139,14 +142,14 @@ export class ScanRun {
     for (const range of plan.ranges) this.#openCursor(range)
   }
 
-  /** In the order of the partitions. */
+  /** The cursors, in partition order. */
   get cursors(): readonly PartitionCursor[] {
     return [...this.#cursors.values()]
   }
 
   /** Returns true if the partition has been unreadable since the scan started. */
-  isLate(partition: number): boolean {
-    return this.#latePartitions.has(partition)
+  isStillUnreadable(partition: number): boolean {
+    return this.#unreadablePartitions.has(partition)
   }
 
   get isReading(): boolean {
@@ -154,8 +157,8 @@ export class ScanRun {
   }
 
   /**
-   * Starts the next fetches of a search, so that the brokers work while the scan tests records. Returns false for a scan
-   * without conditions, which usually needs only its first response.
+   * Starts the next fetches of a search, so that the brokers work while the scan tests records. Does nothing and
+   * returns false for an unfiltered scan, which usually needs only one fetch.
    */
   prefetch(): boolean {
     if (this.#matcher.isFiltering) this.#reader.advance()
@@ -276,7 +279,7 @@ export class ScanRun {
   /** Adds search excerpts, and flags records of aborted transactions. */
   #completeRow(row: RecordPreview, record: RecordView, isAborted: boolean): RecordPreview {
     const flaggedRow = isAborted ? { ...row, isAborted } : row
-    // An excerpt can start inside of a hidden field, so masked rows have none.
+    // Masked rows get no excerpt, because an excerpt could start inside a masked field and reveal it.
     if (this.#masker !== null) return maskRow(flaggedRow, this.#masker)
     if (this.#addExcerpt === null) return flaggedRow
     return {
@@ -305,8 +308,9 @@ export class ScanRun {
     const openPartitions = new Set(this.cursors.map(({ partition }) => partition))
     for (const metadata of partitions) {
       const { partition, leaderId } = metadata
-      if (this.#latePartitions.has(partition)) {
-        if (leaderId >= 0 && !this.#openingPartitions.has(partition)) void this.#openLatePartition(metadata)
+      if (this.#unreadablePartitions.has(partition)) {
+        if (leaderId >= 0 && !this.#openingPartitions.has(partition))
+          void this.#openRecoveredPartition(metadata)
       } else if (!openPartitions.has(partition) && this.#input.partitions.length === 0) {
         this.#openCursor({ partition, from: 0, to: Number.MAX_SAFE_INTEGER })
       }
@@ -314,19 +318,19 @@ export class ScanRun {
   }
 
   /** If the offset lookup fails, the scan retries after the next metadata refresh. */
-  async #openLatePartition(metadata: TopicMetadata['partitions'][number]): Promise<void> {
+  async #openRecoveredPartition(metadata: TopicMetadata['partitions'][number]): Promise<void> {
     const { partition } = metadata
     this.#openingPartitions.add(partition)
     const { signal } = this.#closeController
-    const from = this.#latePartitions.get(partition) ?? null
+    const from = this.#unreadablePartitions.get(partition) ?? null
     try {
-      const latePartition = { input: this.#input, partition: metadata, startMs: this.#startMs }
+      const recoveredPartition = { input: this.#input, partition: metadata, startMs: this.#startMs }
       const range =
         from === null
-          ? await planLatePartition(this.#client, latePartition, signal)
+          ? await planRecoveredPartition(this.#client, recoveredPartition, signal)
           : { partition, from, to: Number.MAX_SAFE_INTEGER }
       if (range === null || signal.aborted) return
-      this.#latePartitions.delete(partition)
+      this.#unreadablePartitions.delete(partition)
       this.#openCursor(range)
     } catch (error) {
       if (!signal.aborted && !(error instanceof KafkaError)) throw error

@@ -104,7 +104,7 @@ describe('a scan over several partitions', () => {
   })
 
   it.each(['oldest', 'newest'] as const)(
-    'counts each record once when it continues, %s first',
+    'counts each record once across a resumed scan, %s first',
     async (order) => {
       const input = { order, limit: 25, filters: [searchFilter('1')] }
       const first = await run(clientOn(topic()), input)
@@ -125,7 +125,7 @@ describe('a scan over several partitions', () => {
     expect(result.matchedRecords).toBe(1_000 - unreadCount)
   })
 
-  it('rejects a start at a group that has no committed offsets', async () => {
+  it('fails when asked to start at the offsets of a group that has committed none', async () => {
     await expect(run(clientOn(topic()), { from: { type: 'group', groupId: 'nope' } })).rejects.toThrow(
       'Group nope has no committed offsets for t.',
     )
@@ -160,29 +160,26 @@ describe('a scan over several partitions', () => {
     expect(reason).toBe('limit')
   })
 
-  it.each(['oldest', 'newest'] as const)(
-    'continues without missing or repeated records, %s first',
-    async (order) => {
-      const partitions = topic()
-      const client = clientOn(partitions)
-      const names: string[] = []
-      let ranges: readonly ScanRange[] | undefined
-      let reason: string | undefined = 'limit'
-      for (let round = 0; round < 30 && reason === 'limit'; round += 1) {
-        const next = await run(client, {
-          order,
-          limit: 50,
-          ...(ranges === undefined ? {} : { ranges: [...ranges] }),
-        })
-        names.push(...next.names)
-        ranges = next.rest
-        reason = next.reason
-      }
-      expect(reason).toBe('end')
-      expect(names).toHaveLength(583)
-      expect(new Set(names).size).toBe(583)
-    },
-  )
+  it.each(['oldest', 'newest'] as const)('resumes without gaps or duplicates, %s first', async (order) => {
+    const partitions = topic()
+    const client = clientOn(partitions)
+    const names: string[] = []
+    let ranges: readonly ScanRange[] | undefined
+    let reason: string | undefined = 'limit'
+    for (let round = 0; round < 30 && reason === 'limit'; round += 1) {
+      const next = await run(client, {
+        order,
+        limit: 50,
+        ...(ranges === undefined ? {} : { ranges: [...ranges] }),
+      })
+      names.push(...next.names)
+      ranges = next.rest
+      reason = next.reason
+    }
+    expect(reason).toBe('end')
+    expect(names).toHaveLength(583)
+    expect(new Set(names).size).toBe(583)
+  })
 
   it.each(['oldest', 'newest'] as const)(
     'reads only the %s records with a read limit, and then the remaining records',
@@ -357,7 +354,7 @@ describe('a batch that cannot be decoded', () => {
     },
   )
 
-  it('returns its records before the malformed record', async () => {
+  it('still yields the records that precede the malformed one', async () => {
     const corrupt = (batch: Buffer, base: number) => (base === 7 ? withTruncatedRecords(batch) : batch)
     for (const order of ['oldest', 'newest'] as const) {
       const result = await run(clientOn([{ timestamps: times(21), corrupt }]), { order })
@@ -399,7 +396,7 @@ describe('a batch that cannot be decoded', () => {
     const timestamps: number[] = []
     const log = clientOn([{ timestamps, corrupt: corruptAt(7) }])
     const fetchBatches: typeof log.fetchBatches = async (query) => {
-      await nextTurn() // an empty response also takes time
+      await nextTurn() // yields to the event loop, as a real fetch does
       return log.fetchBatches(query)
     }
     const client = { ...log, fetchBatches }

@@ -1,7 +1,7 @@
 /**
  * Runs a scan and returns its rows and its progress. Rows of all partitions are merged by timestamp. The scan ends when
  * the whole range of every readable partition was read, when the limit is reached, or when it is cancelled. At the
- * limit, it returns the remaining ranges, so that another scan can continue without missing or repeated records. The
+ * limit, it returns the remaining ranges, so that another scan can resume without gaps or duplicates. The
  * scan reads only as fast as the caller consumes its events.
  */
 import { setImmediate as nextTurn } from 'node:timers/promises'
@@ -52,7 +52,7 @@ export async function* scan(options: ScanOptions): AsyncGenerator<ScanEvent> {
 /** Returns the offset ranges that a later scan must read to continue this one. */
 function remainingRanges(run: ScanRun, plan: ScanPlan): ScanRange[] {
   const { cursors } = run
-  // A live tail opens unreadable partitions later. They then have a cursor.
+  // A partition that recovered during a live tail has a cursor, which replaces its deferred range.
   const openPartitions = new Set(cursors.map(({ partition }) => partition))
   return [
     ...cursors.flatMap(({ remainingRange }) => remainingRange ?? []),
@@ -141,7 +141,7 @@ function progressOf({ run, plan, startedAtMs }: ScanState, { clock, input }: Sca
         skipped: cursor.reportSkipped(),
       })),
       ...plan.unreadable
-        .filter(({ partition }) => run.isLate(partition))
+        .filter(({ partition }) => run.isStillUnreadable(partition))
         .map(({ partition, error }) => ({
           partition,
           fromOffset: 0,

@@ -106,7 +106,7 @@ function expectSameResult(decoder: Decoder, payload: Buffer, random: fc.Generato
 /** Number of bytes that are missing at the end of a payload. */
 const missingBytes = fc.oneof({ weight: 9, arbitrary: fc.constant(0) }, { weight: 1, arbitrary: fc.nat(9) })
 
-describe('a filter has the same result for a payload and for its text', () => {
+describe('a filter gives the same result on the encoded payload and on its decoded text', () => {
   it('in Avro, also for payloads that do not match their schema', () => {
     fc.assert(
       fc.property(avroSample, missingBytes, fc.gen(), ({ schema, payload }, missing, random) => {

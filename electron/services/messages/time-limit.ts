@@ -20,7 +20,7 @@ export class TimeLimit {
     try {
       this.#script.runInContext(this.#context, { timeout: limitMs })
     } catch (error) {
-      // V8 creates this error in the stopped context, so it is not an instance of `Error` in this context.
+      // The timeout error comes from the sandbox context and fails `instanceof Error`, so check its code.
       const code: unknown =
         typeof error === 'object' && error !== null ? Reflect.get(error, 'code') : undefined
       throw code === 'ERR_SCRIPT_EXECUTION_TIMEOUT' ? new TimeLimitError() : error
