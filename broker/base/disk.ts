@@ -55,6 +55,8 @@ export interface Disk {
   readFile(path: string): Uint8Array
   /** Replaces the file atomically: after a crash it has either the old or the new content. */
   replaceFile(path: string, content: Uint8Array): void
+  /** Creates or overwrites a file, and does not block the thread. It is not atomic, and does not sync. */
+  writeFile(path: string, content: Uint8Array): Promise<void>
   exists(path: string): boolean
   /** Returns the sorted names of the files and directories in a folder. */
   list(

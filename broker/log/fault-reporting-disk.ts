@@ -22,6 +22,11 @@ export function createFaultReportingDisk(disk: Disk, onFault: (error: DiskError)
     open: (path, options) => watch(() => new WatchedFile(disk.open(path, options), report)),
     readFile: (path) => watch(() => disk.readFile(path)),
     replaceFile: (path, content) => watch(() => disk.replaceFile(path, content)),
+    writeFile: (path, content) =>
+      disk.writeFile(path, content).catch((error: unknown) => {
+        report(error)
+        throw error
+      }),
     exists: (path) => watch(() => disk.exists(path)),
     list: (path) => watch(() => disk.list(path)),
     makeDirectory: (path) => watch(() => disk.makeDirectory(path)),

@@ -1,3 +1,4 @@
+import { setImmediate } from 'node:timers/promises'
 import { describe, expect, it } from 'vitest'
 import { ManualClock } from '../base/clock.ts'
 import { DiskError } from '../base/disk.ts'
@@ -61,6 +62,12 @@ function createLogWithCopy() {
   const future = manager.futures.open(request)
   copyAll(current, future)
   return { disk, logs, current, target: { manager, syncedTo: 0 } }
+}
+
+/** Also waits for the checkpoint, which is written in the background. */
+async function advance(clock: ManualClock, durationMs: number): Promise<void> {
+  clock.advance(durationMs)
+  await setImmediate()
 }
 
 describe('LogDirectories', () => {
@@ -142,7 +149,7 @@ describe('LogDirectories', () => {
     expect(logs.online.length).toBe(2)
   })
 
-  it('detects a deleted directory within a checkpoint interval, even if the directory is idle', () => {
+  it('detects a deleted directory within a checkpoint interval, even if the directory is idle', async () => {
     for (const isIdle of [true, false]) {
       const disk = new MemoryDisk()
       const clock = new ManualClock()
@@ -150,13 +157,13 @@ describe('LogDirectories', () => {
       const first = logs.open(request)
       append(first, 'x')
       logs.start()
-      clock.advance(CHECKPOINT_MS)
+      await advance(clock, CHECKPOINT_MS)
       disk.rename('/a', '/elsewhere')
       if (!isIdle) {
         append(first, 'y')
         first.advanceHighWatermark(2)
       }
-      clock.advance(CHECKPOINT_MS + 1)
+      await advance(clock, CHECKPOINT_MS + 1)
       expect(logs.failedIds).toEqual([A])
       expect(disk.exists('/a')).toBe(false)
     }
@@ -173,7 +180,7 @@ describe('LogDirectories', () => {
     expect(logs.directoryOf(first)).toBe(null)
   })
 
-  it('keeps a directory online when folders or checkpoints are missing or the disk is full', () => {
+  it('keeps a directory online when folders or checkpoints are missing or the disk is full', async () => {
     const disk = new MemoryDisk()
     const clock = new ManualClock()
     const logs = openAll(disk, clock)
@@ -182,15 +189,15 @@ describe('LogDirectories', () => {
     append(first, 'x')
     append(second, 'x')
     logs.start()
-    clock.advance(CHECKPOINT_MS)
+    await advance(clock, CHECKPOINT_MS)
     disk.removeTree('/a/t-1')
     disk.removeFile(`/a/${HIGH_WATERMARK_FILE}`)
     expect(() => logs.open({ ...request, partition: 2, directoryId: A })).not.toThrow()
-    clock.advance(CHECKPOINT_MS)
+    await advance(clock, CHECKPOINT_MS)
     expect(disk.exists(`/a/${HIGH_WATERMARK_FILE}`)).toBe(true)
     disk.freeBytes = 0
     first.advanceHighWatermark(1)
-    clock.advance(CHECKPOINT_MS)
+    await advance(clock, CHECKPOINT_MS)
     expect(logs.failedIds).toEqual([])
   })
 

@@ -1,5 +1,7 @@
-import { describe, expect, it } from 'vitest'
+import { setImmediate } from 'node:timers/promises'
+import { describe, expect, it, vi } from 'vitest'
 import { ManualClock } from '../base/clock.ts'
+import { deferred } from '../base/deferred.ts'
 import type { LogConfig } from '../base/log-config.ts'
 import { silentLogger } from '../base/logger.ts'
 import { SeededRandom } from '../base/random.ts'
@@ -93,7 +95,7 @@ describe('LogManager', () => {
     expect(third.open(request('orders', 0, {}, TEST_TOPIC_ID)).logEndOffset).toBe(0)
   })
 
-  it('runs retention and writes checkpoints periodically', () => {
+  it('runs retention and writes checkpoints periodically', async () => {
     const disk = new MemoryDisk()
     const clock = new ManualClock()
     const manager = openManager(disk, clock, { retentionCheckIntervalMs: 10_000 })
@@ -105,8 +107,29 @@ describe('LogManager', () => {
     expect(log.logStartOffset).toBe(0)
     clock.advance(30_000)
     expect(log.logStartOffset).toBe(1)
+    await setImmediate()
     expect(disk.contentOf('/data/replication-offset-checkpoint').toString()).toBe('0\n1\norders 0 1\n')
     expect(disk.contentOf('/data/log-start-offset-checkpoint').toString()).toBe('0\n1\norders 0 1\n')
+  })
+
+  it('does not block the thread while a slow disk writes the high watermarks', async () => {
+    const disk = new MemoryDisk()
+    const clock = new ManualClock()
+    const written = deferred<void>()
+    const write = disk.writeFile.bind(disk)
+    vi.spyOn(disk, 'writeFile').mockImplementation((...call) => written.promise.then(() => write(...call)))
+    const manager = openManager(disk, clock)
+    manager.start()
+    const log = manager.open(request('orders', 0))
+    append(log, ['a'])
+    clock.advance(5_000)
+    expect(disk.exists('/data/replication-offset-checkpoint')).toBe(false)
+    log.advanceHighWatermark(1)
+    await manager.close()
+    written.resolve()
+    await setImmediate()
+    // The late write has older offsets than the checkpoint of the shutdown.
+    expect(disk.contentOf('/data/replication-offset-checkpoint').toString()).toBe('0\n1\norders 0 1\n')
   })
 
   it('does not restore deleted records after a crash', () => {

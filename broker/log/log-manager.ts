@@ -9,16 +9,14 @@ import { DAY_MS, MINUTE_MS, SECOND_MS } from '../base/units.ts'
 import {
   CLEAN_SHUTDOWN_FILE,
   CLEANER_OFFSET_FILE,
-  formatOffsetCheckpoint,
   HIGH_WATERMARK_FILE,
   LOG_START_OFFSET_FILE,
-  parseOffsetCheckpoint,
   RECOVERY_POINT_FILE,
   readPartitionMetadata,
   readTextIfExists,
-  replaceWithoutSync,
   writePartitionMetadata,
 } from './checkpoint.ts'
+import { CheckpointFiles } from './checkpoint-files.ts'
 import { FileHandles } from './file-handles.ts'
 import { FolderRemovals } from './folder-removals.ts'
 import { FutureLogs } from './future-logs.ts'
@@ -107,7 +105,7 @@ export class LogManager {
   readonly #highWatermarks: Map<string, number>
   readonly #cleanedOffsets: Map<string, number>
   readonly cleaner: LogCleaner
-  readonly #writtenCheckpoints = new Map<string, string>()
+  readonly #checkpoints: CheckpointFiles
   readonly #timers = new Set<CancelTimer>()
   readonly #removals: FolderRemovals
   #isRetentionRunning = false
@@ -140,10 +138,16 @@ export class LogManager {
         disk.removeTree(disk.join(options.directory, entry.name))
       }
     }
-    this.#recoveryPoints = this.#readCheckpoint(RECOVERY_POINT_FILE)
-    this.#logStartOffsets = this.#readCheckpoint(LOG_START_OFFSET_FILE)
-    this.#highWatermarks = this.#readCheckpoint(HIGH_WATERMARK_FILE)
-    this.#cleanedOffsets = this.#readCheckpoint(CLEANER_OFFSET_FILE)
+    this.#checkpoints = new CheckpointFiles({
+      disk,
+      directory: options.directory,
+      logger: options.logger,
+      checkDirectory: () => this.#requireFolders(),
+    })
+    this.#recoveryPoints = this.#checkpoints.read(RECOVERY_POINT_FILE)
+    this.#logStartOffsets = this.#checkpoints.read(LOG_START_OFFSET_FILE)
+    this.#highWatermarks = this.#checkpoints.read(HIGH_WATERMARK_FILE)
+    this.#cleanedOffsets = this.#checkpoints.read(CLEANER_OFFSET_FILE)
     this.cleaner = new LogCleaner({
       clock: options.runtime.clock,
       logger: options.logger,
@@ -167,9 +171,7 @@ export class LogManager {
     runEvery(this.#settings.checkpointIntervalMs, () =>
       this.#logErrors('checkpoint', () => this.checkpoint()),
     )
-    runEvery(this.#settings.highWatermarkCheckpointIntervalMs, () =>
-      this.#logErrors('high watermark checkpoint', () => this.checkpointHighWatermarks()),
-    )
+    runEvery(this.#settings.highWatermarkCheckpointIntervalMs, () => this.#checkpointInBackground())
   }
 
   /**
@@ -368,12 +370,6 @@ export class LogManager {
     this.#writeCleanedOffsets()
   }
 
-  /** Writes the high watermarks. @throws KafkaError KAFKA_STORAGE_ERROR. */
-  checkpointHighWatermarks(): void {
-    for (const [name, log] of this.#logs) this.#highWatermarks.set(name, log.highWatermark)
-    this.#writeCheckpoint(HIGH_WATERMARK_FILE, this.#highWatermarks)
-  }
-
   /** Total and free bytes of the disk. @throws KafkaError KAFKA_STORAGE_ERROR. */
   space(): DiskSpace {
     return wrapDiskErrors('Reading the disk space', () =>
@@ -404,7 +400,9 @@ export class LogManager {
     this.#handles.closeAll()
     this.#removals.removeAll()
     isClean = this.#logErrors('checkpoint', () => this.checkpoint()) && isClean
-    isClean = this.#logErrors('high watermark checkpoint', () => this.checkpointHighWatermarks()) && isClean
+    const writeHighWatermarks = () =>
+      this.#writeCheckpoint(HIGH_WATERMARK_FILE, this.#currentHighWatermarks())
+    isClean = this.#logErrors('high watermark checkpoint', writeHighWatermarks) && isClean
     const marker = this.#runtime.disk.join(this.directory, CLEAN_SHUTDOWN_FILE)
     const content = Buffer.from('{"version":0}')
     if (isClean)
@@ -506,33 +504,31 @@ export class LogManager {
       if (compaction.cleanedOffset > 0) this.#cleanedOffsets.set(name, compaction.cleanedOffset)
       else this.#cleanedOffsets.delete(name)
     }
-    if (this.#cleanedOffsets.size === 0 && !this.#writtenCheckpoints.has(CLEANER_OFFSET_FILE)) return
+    if (this.#cleanedOffsets.size === 0 && !this.#checkpoints.has(CLEANER_OFFSET_FILE)) return
     this.#writeCheckpoint(CLEANER_OFFSET_FILE, this.#cleanedOffsets)
   }
 
-  #readCheckpoint(file: string): Map<string, number> {
-    const text = readTextIfExists(this.#runtime.disk, this.#runtime.disk.join(this.directory, file))
-    if (text === null) return new Map()
-    this.#writtenCheckpoints.set(file, text)
-    const offsets = parseOffsetCheckpoint(text)
-    if (offsets === null) this.#logger.warn('ignored a corrupt checkpoint', { file })
-    return offsets ?? new Map()
+  /** High watermarks change with every produce request, so this checkpoint is written much more often than the others. */
+  #checkpointInBackground(): void {
+    this.#checkpoints
+      .writeInBackground(HIGH_WATERMARK_FILE, this.#currentHighWatermarks())
+      .catch((error: unknown) => {
+        if (!(error instanceof DiskError)) throw error
+        if (this.#isClosed) return // the owner may have removed the directory
+        this.#reportFault(error)
+        this.#logger.error('high watermark checkpoint failed', { reason: describeError(error) })
+      })
+  }
+
+  #currentHighWatermarks(): ReadonlyMap<string, number> {
+    for (const [name, log] of this.#logs) this.#highWatermarks.set(name, log.highWatermark)
+    return this.#highWatermarks
   }
 
   #writeCheckpoint(file: string, offsets: ReadonlyMap<string, number>): void {
-    const path = this.#runtime.disk.join(this.directory, file)
-    const content = formatOffsetCheckpoint(offsets)
-    const fileExists = this.#runtime.disk.exists(path)
-    if (fileExists && this.#writtenCheckpoints.get(file) === content) return
     wrapDiskErrors(`Writing ${file}`, () =>
-      this.#accessDirectory(() => {
-        if (!fileExists) this.#requireFolders()
-        // The checkpoint is not synced, because a sync would block the event loop. A lost checkpoint only makes
-        // recovery slower.
-        replaceWithoutSync(this.#runtime.disk, path, content)
-      }),
+      this.#accessDirectory(() => this.#checkpoints.write(file, offsets)),
     )
-    this.#writtenCheckpoints.set(file, content)
   }
 
   /**
@@ -554,15 +550,19 @@ export class LogManager {
     try {
       return task()
     } catch (error) {
-      if (error instanceof DiskError && error.code !== 'DISK_FULL' && error.code !== 'EXISTS')
-        this.#onFault(error)
+      if (error instanceof DiskError) this.#reportFault(error)
       throw error
     }
+  }
+
+  #reportFault(error: DiskError): void {
+    if (error.code !== 'DISK_FULL' && error.code !== 'EXISTS') this.#onFault(error)
   }
 
   #stopTimers(): void {
     this.#logErrors('stopping compaction', () => this.cleaner.stop())
     this.#cancelRetention()
+    this.#checkpoints.cancelBackgroundWrites()
     for (const cancel of this.#timers) cancel()
     this.#timers.clear()
   }

@@ -21,6 +21,10 @@ export function createNodeDisk(): Disk {
       }),
     readFile: (filePath) => convertErrors(filePath, () => fs.readFileSync(filePath)),
     replaceFile: (filePath, content) => convertErrors(filePath, () => replaceFile(filePath, content)),
+    writeFile: (filePath, content) =>
+      fs.promises.writeFile(filePath, content, { mode: 0o644 }).catch((error: unknown) => {
+        throw diskError(filePath, error)
+      }),
     exists: (filePath) => fs.existsSync(filePath),
     list: (directory) => convertErrors(directory, () => listDirectory(directory)),
     makeDirectory: (directory) =>

@@ -1,5 +1,5 @@
 /**
- * A disk with additional latency for each write and flush. Writes are synchronous, so they block the node
+ * A disk with additional latency for each write and flush. Synchronous writes block the node
  * during the latency, as on a slow device.
  */
 import type { Clock } from '../base/clock.ts'
@@ -32,6 +32,10 @@ export function createSlowDisk({ disk, clock, latencyMs, blockThread }: SlowDisk
     replaceFile: (path, content) => {
       pause()
       disk.replaceFile(path, content)
+    },
+    writeFile: async (path, content) => {
+      await wait()
+      await disk.writeFile(path, content)
     },
     exists: (path) => disk.exists(path),
     list: (path) => disk.list(path),

@@ -98,6 +98,16 @@ export class MemoryDisk implements Disk {
     this.#files.set(path, durable(Buffer.from(content)))
   }
 
+  async writeFile(path: string, content: Uint8Array): Promise<void> {
+    const file = this.open(path, { create: true })
+    try {
+      file.truncate(0)
+      file.write([content], 0)
+    } finally {
+      file.close()
+    }
+  }
+
   exists(path: string): boolean {
     return this.#files.has(path) || this.#directories.has(path)
   }
