@@ -3,6 +3,7 @@
  * with the public keys of the identity provider. Without keys, it accepts unsecured tokens, for development.
  */
 import type { JSONWebKeySet, JWTPayload, JWTVerifyGetKey } from 'jose'
+import { describeError } from '../../base/logger.ts'
 import { SECOND_MS } from '../../base/units.ts'
 import {
   authenticationFailed,
@@ -62,9 +63,10 @@ class OAuthBearerExchange implements SaslExchange {
       return { reply: NO_REPLY, identity: await this.#check(token) }
     } catch (error) {
       const { errors } = await jose()
-      const isInvalid = error instanceof InvalidClaimError || error instanceof errors.JOSEError
-      if (!isInvalid && !(error instanceof TypeError)) throw error
-      this.#failure = `The OAuth token is invalid: ${error.message}`
+      const isInvalid =
+        error instanceof InvalidClaimError || error instanceof errors.JOSEError || error instanceof TypeError
+      if (!isInvalid && !(error instanceof KeysError)) throw error
+      this.#failure = isInvalid ? `The OAuth token is invalid: ${error.message}` : describeError(error)
       return { reply: Buffer.from('{"status":"invalid_token"}'), identity: null }
     }
   }
@@ -76,6 +78,9 @@ const jose = () => import('jose')
 /** A required claim of the token is missing. */
 class InvalidClaimError extends Error {}
 
+/** The keys of the identity provider are unreachable or damaged. */
+class KeysError extends Error {}
+
 function verifierOf({ keys, audiences, issuer }: TokenSettings): (token: string) => Promise<JWTPayload> {
   const options = {
     clockTolerance: CLOCK_SKEW_SECONDS,
@@ -84,11 +89,26 @@ function verifierOf({ keys, audiences, issuer }: TokenSettings): (token: string)
     ...(issuer === null ? {} : { issuer }),
   }
   if (keys === null) return async (token) => (await jose()).UnsecuredJWT.decode(token, options).payload
-  let findKey: JWTVerifyGetKey | null = null
-  return async (token) => {
-    const { createLocalJWKSet, createRemoteJWKSet, jwtVerify } = await jose()
-    findKey ??= 'url' in keys ? createRemoteJWKSet(new URL(keys.url)) : createLocalJWKSet(keys.jwks)
-    return (await jwtVerify(token, findKey, options)).payload
+  const findKey = keyFinderOf(keys)
+  return async (token) => (await (await jose()).jwtVerify(token, findKey, options)).payload
+}
+
+/** The function rejects with KeysError, or with a JOSEError if the token selects no key. */
+function keyFinderOf(keys: NonNullable<TokenKeys>): JWTVerifyGetKey {
+  let keySet: JWTVerifyGetKey | null = null
+  return async (header, token) => {
+    const { createLocalJWKSet, createRemoteJWKSet, errors } = await jose()
+    try {
+      keySet ??= 'url' in keys ? createRemoteJWKSet(new URL(keys.url)) : createLocalJWKSet(keys.jwks)
+      return await keySet(header, token)
+    } catch (cause) {
+      const tokenErrors = [errors.JWKSNoMatchingKey, errors.JWKSMultipleMatchingKeys, errors.JOSENotSupported]
+      if (tokenErrors.some((type) => cause instanceof type)) throw cause
+      throw new KeysError(
+        `The broker cannot load the keys from sasl.oauthbearer.jwks.endpoint.url: ${describeError(cause)}`,
+        { cause },
+      )
+    }
   }
 }
 
@@ -99,5 +119,7 @@ function identityOf(payload: JWTPayload, { subjectClaim }: TokenSettings) {
     throw new InvalidClaimError(`the claim ${subjectClaim} with the user name is missing`)
   }
   if (payload.exp === undefined) throw new InvalidClaimError('the claim exp is missing')
-  return { username, expiresAtMs: payload.exp * SECOND_MS, isToken: false }
+  // The claim can be any number, but the response has an integer.
+  const expiresAtMs = Math.min(Math.floor(payload.exp * SECOND_MS), Number.MAX_SAFE_INTEGER)
+  return { username, expiresAtMs, isToken: false }
 }

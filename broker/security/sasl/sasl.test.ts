@@ -1,11 +1,12 @@
-import { UnsecuredJWT } from 'jose'
-import { describe, expect, it } from 'vitest'
+import { exportJWK, generateKeyPair, SignJWT, UnsecuredJWT } from 'jose'
+import { describe, expect, it, onTestFinished } from 'vitest'
 import { ManualClock } from '../../base/clock.ts'
 import { silentLogger } from '../../base/logger.ts'
+import { openHttpServer } from '../../http/http-server.ts'
 import { authenticateWithScram } from '../../testing/scram-client.ts'
 import { SaslAuthentication } from './authentication.ts'
 import type { SaslMechanisms } from './mechanism.ts'
-import { oauthBearerMechanism } from './oauthbearer.ts'
+import { oauthBearerMechanism, type TokenKeys } from './oauthbearer.ts'
 import { plainMechanism } from './plain.ts'
 import { createScramCredential, type ScramName, scramMechanism } from './scram.ts'
 
@@ -98,6 +99,71 @@ describe('OAUTHBEARER', () => {
     expect(step).toMatchObject({ identity: null })
     expect(JSON.parse(step.reply.toString())).toEqual({ status: 'invalid_token' })
     await expect(exchange.next(Buffer.from('\x01'))).rejects.toThrow('The OAuth token is invalid')
+  })
+})
+
+describe('OAUTHBEARER with the keys of an identity provider', async () => {
+  const provider = await generateKeyPair('ES256')
+  const stranger = await generateKeyPair('ES256')
+  const publicKey = await exportJWK(provider.publicKey)
+  const jwks = { keys: [publicKey] }
+  const claims = { user: 'alice', aud: 'kafka', iss: 'shop', exp: Math.floor(Date.now() / 1_000) + 600 }
+  const sign = (change = {}, { privateKey } = provider) =>
+    new SignJWT({ ...claims, ...change }).setProtectedHeader({ alg: 'ES256' }).sign(privateKey)
+
+  /** Rejects with the reason if the token is not accepted. */
+  async function logIn(keys: TokenKeys, token: string) {
+    const exchange = oauthBearerMechanism({
+      keys,
+      audiences: ['kafka'],
+      issuer: 'shop',
+      subjectClaim: 'user',
+    })()
+    const { identity } = await exchange.next(Buffer.from(`n,,\x01auth=Bearer ${token}\x01\x01`))
+    return identity ?? exchange.next(Buffer.from('\x01'))
+  }
+
+  it('accepts a signed token', async () => {
+    expect(await logIn({ jwks }, await sign())).toMatchObject({ username: 'alice' })
+  })
+
+  it.each([claims.exp + 0.123_456, 1e300])('converts the expiry %d to a valid time', async (exp) => {
+    expect(await logIn({ jwks }, await sign({ exp }))).toMatchObject({
+      expiresAtMs: expect.toSatisfy(Number.isSafeInteger),
+    })
+  })
+
+  it.each([
+    ['another key', () => sign({}, stranger), 'signature verification failed'],
+    ['no signature', async () => new UnsecuredJWT(claims).encode(), 'alg'],
+    ['another audience', () => sign({ aud: 'mail' }), '"aud"'],
+    ['another issuer', () => sign({ iss: 'other' }), '"iss"'],
+  ])('rejects a token with %s', async (_title, token, reason) => {
+    await expect(logIn({ jwks }, await token())).rejects.toThrow(new RegExp(`token is invalid.*${reason}`))
+  })
+
+  it('reads the keys from a URL, and names the config if the URL does not respond', async () => {
+    const server = await openHttpServer({
+      port: 0,
+      origins: 'none',
+      logger: silentLogger,
+      routes: [{ method: 'GET', path: '/keys', handle: () => ({ body: JSON.stringify(jwks) }) }],
+    })
+    onTestFinished(() => server.close())
+    const url = `http://127.0.0.1:${server.port}/keys`
+    expect(await logIn({ url }, await sign())).toMatchObject({ username: 'alice' })
+    await expect(logIn({ url: `${url}/missing` }, await sign())).rejects.toThrow('jwks.endpoint.url')
+    await server.close()
+    await expect(logIn({ url }, await sign())).rejects.toThrow('jwks.endpoint.url')
+  })
+
+  it('rejects the client if a key is damaged, and does not stop the broker', async () => {
+    await expect(
+      logIn({ jwks: { keys: [{ ...publicKey, x: 'AAAA' }] } }, await sign()),
+    ).rejects.toMatchObject({
+      errorName: 'SASL_AUTHENTICATION_FAILED',
+      message: expect.stringContaining('jwks.endpoint.url'),
+    })
   })
 })
 
