@@ -2,10 +2,11 @@
 import type { Clock } from '../base/clock.ts'
 import { describeError, type Logger } from '../base/logger.ts'
 import { SECOND_MS } from '../base/units.ts'
+import { basicAuthorization } from '../http/http-client.ts'
 import { HttpError } from '../http/http-error.ts'
 import { jsonReply } from '../http/http-reply.ts'
 import type { HttpRoute } from '../http/http-routes.ts'
-import { type HttpServer, openHttpServer } from '../http/http-server.ts'
+import { type HttpServer, isSameSecret, openHttpServer } from '../http/http-server.ts'
 import { jolokiaRequestOf, respondToJolokia } from '../metrics/jolokia.ts'
 import type { MBeanRegistry } from '../metrics/mbean-registry.ts'
 import type { Properties } from '../metrics/object-name.ts'
@@ -22,10 +23,16 @@ interface EndpointParts {
   readonly logger: Logger
 }
 
-/** Opens `port`. Selects a free port if `port` is 0 or in use. */
+/** Passwords by user name. */
+type Users = Readonly<Record<string, string>>
+
+/**
+ * Opens `port`. Selects a free port if `port` is 0 or in use. Requests need the password of one of the `users`, unless
+ * `users` is undefined.
+ */
 export function openMetricsEndpoint(
   { registry, clock, logger }: EndpointParts,
-  port: number,
+  { port, users }: { readonly port: number; readonly users: Users | undefined },
 ): Promise<HttpServer> {
   const respond = (request: unknown, signal: AbortSignal) =>
     respondToJolokia(request, { registry, signal, nowMs: clock.nowMs() })
@@ -67,8 +74,28 @@ export function openMetricsEndpoint(
       },
     },
   ]
-  const options = { routes, origins: 'none', logger, maxConnections: MAX_CONNECTIONS } as const
+  const options = {
+    routes: users === undefined ? routes : routes.map((route) => withLogin(route, users)),
+    origins: 'none',
+    logger,
+    maxConnections: MAX_CONNECTIONS,
+  } as const
   return openHttpServer({ ...options, port }).catch(() => openHttpServer({ ...options, port: 0 }))
+}
+
+/** The metrics contain the names of topics and users, which the ACLs of a secured cluster protect. */
+function withLogin(route: HttpRoute, users: Users): HttpRoute {
+  const accepted = Object.entries(users).map(([name, password]) => basicAuthorization(name, password))
+  return {
+    ...route,
+    handle: (request) => {
+      if (accepted.some((header) => isSameSecret(request.headers.authorization ?? '', header)))
+        return route.handle(request)
+      throw new HttpError(401, 'The metrics of a secured cluster require the password of admin.', {
+        'www-authenticate': 'Basic realm="Metrics"',
+      })
+    },
+  }
 }
 
 /** Pushes the metrics to `url`, immediately and then until the node ends. */

@@ -121,7 +121,10 @@ async function start(message: StartMessage): Promise<void> {
     return
   }
   const parts = { registry: mbeans.registry, clock: systemClock, logger: logger.child('metrics') }
-  const { port: metricsPort } = await openMetricsEndpoint(parts, message.metricsPort)
+  const { port: metricsPort } = await openMetricsEndpoint(parts, {
+    port: message.metricsPort,
+    users: message.security?.users,
+  })
   if (message.otlp !== undefined)
     startOtlpPush(parts, message.otlp, {
       'service.name': 'kafka',

@@ -10,6 +10,7 @@ import tls from 'node:tls'
 import { Admin, Consumer, Producer, stringDeserializers, stringSerializers } from '@platformatic/kafka'
 import { Kafka, logLevel, type SASLOptions } from 'kafkajs'
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
+import { basicAuthorization } from '#broker/http/http-client'
 import { createCertificate } from '#broker/security/certificates'
 import { type RunningCluster, startCluster } from '#broker/start-cluster'
 import { scaledMs } from '#broker/testing/time-limits'
@@ -168,8 +169,13 @@ describe('kafkajs', () => {
     await admin.createTopics({ topics: [{ topic, replicationFactor: 2 }], waitForLeaders: true })
     await producer.connect()
     await producer.send({ topic, acks: -1, messages: [{ value: 'one' }] })
-    const [offsets] = await admin.fetchTopicOffsets(topic)
-    expect(offsets).toMatchObject({ high: '1' })
+    const consumer = kafka.consumer({ groupId: topic, maxWaitTimeInMs: 50 })
+    await consumer.subscribe({ topic, fromBeginning: true })
+    const value = await new Promise((resolve, reject) => {
+      consumer.run({ eachMessage: async ({ message }) => resolve(String(message.value)) }).catch(reject)
+    })
+    expect(value).toBe('one')
+    await consumer.disconnect()
     await producer.disconnect()
     await admin.disconnect()
   })
@@ -257,6 +263,21 @@ describe('clients with wrong settings', () => {
     const listOffsets = Buffer.from('000000110002000100000001000174ffffffff00000000', 'hex')
     await sendBytes('SASL_PLAINTEXT', listOffsets)
     await untilLogged('before it was authenticated')
+  })
+
+  it('serves the metrics of brokers and controllers only with the password', async () => {
+    const { username, password } = clientSettings()
+    for (const { metricsUrl } of cluster.supervisor.nodes) {
+      const statusOf = async (page: string, secret: string | null) => {
+        const headers = secret === null ? {} : { authorization: basicAuthorization(username, secret) }
+        const response = await fetch(`${metricsUrl}/${page}`, { headers })
+        await response.body?.cancel()
+        return response.status
+      }
+      expect(await statusOf('metrics', null)).toBe(401)
+      expect(await statusOf('jolokia/list', 'wrong')).toBe(401)
+      expect(await statusOf('metrics', password)).toBe(200)
+    }
   })
 
   it('logs no secret', () => {

@@ -19,6 +19,7 @@ import {
 import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
 import { SECOND_MS } from '#broker/base/units'
+import { basicAuthorization } from '#broker/http/http-client'
 import { AppError } from '#contract/errors'
 import type { LocalClusterStatus, NodeAction } from '#contract/local-cluster'
 import type { WatchedNode } from '../watched-nodes.ts'
@@ -98,9 +99,13 @@ export class ClusterHost {
     }))
   }
 
-  /** The nodes that have a metrics address. */
+  /** The nodes that have a metrics address, with the `Authorization` header that a secured cluster requires. */
   get metricsNodes() {
-    return this.#cluster?.nodes.filter(({ metricsPort }) => metricsPort > 0) ?? []
+    const client = this.#cluster?.options.client ?? null
+    const authorization = client && basicAuthorization(client.username, client.password)
+    return (this.#cluster?.nodes ?? [])
+      .filter(({ metricsPort }) => metricsPort > 0)
+      .map(({ nodeId, isBroker, metricsUrl }) => ({ nodeId, isBroker, metricsUrl, authorization }))
   }
 
   /** Empty before the first start is complete and while the cluster is stopped. */

@@ -34,6 +34,7 @@ export interface CollectorOptions {
     readonly nodeId: number
     readonly isBroker: boolean
     readonly metricsUrl: string
+    readonly authorization?: string | null
   }[]
 }
 
@@ -97,11 +98,11 @@ export class Collector {
     if (id === LOCAL_CONNECTION_ID) {
       return localNodes()
         .toSorted((a, b) => a.nodeId - b.nodeId)
-        .map(({ nodeId, isBroker, metricsUrl }) => ({
+        .map(({ nodeId, isBroker, metricsUrl, authorization = null }) => ({
           node: isBroker ? String(nodeId) : `controller ${nodeId}`,
           kind: 'jolokia',
           url: `${metricsUrl}/jolokia`,
-          authorization: null,
+          authorization,
         }))
     }
     const endpoints: Endpoint[] = []
