@@ -57,6 +57,8 @@ async function measurePage(page: Page): Promise<Metric[]> {
   await page.getByRole('tablist', { name: 'Dashboards' }).getByRole('tab', { name: 'Topics' }).click()
   await page.locator('.recharts-area').nth(23).waitFor({ state: 'attached', timeout: 120_000 })
   const loadMs = performance.now() - startedAtMs
+  const lineCount = await page.evaluate<number>(`document.querySelectorAll('.recharts-area').length +
+    [...document.querySelectorAll('.background-lines')].reduce((sum, path) => sum + path.getAttribute('d').split('M').length - 1, 0)`)
   const session = await page.context().newCDPSession(page)
   await session.send('Performance.enable', { timeDomain: 'threadTicks' })
   const elapsedMs = await page.evaluate<number>(`(async () => {
@@ -72,6 +74,7 @@ async function measurePage(page: Page): Promise<Metric[]> {
   const read = (wanted: string) => Number(metrics.find(({ name }) => name === wanted)?.value)
   return [
     { metric: '300 series of 24 h at 1 s: open the dashboard', unit: 'ms', value: loadMs },
+    { metric: 'lines on the page', unit: 'lines', value: lineCount },
     { metric: 'move the crosshair', unit: 'frames/s', value: (1_000 * FRAME_COUNT) / elapsedMs, budget: 50 },
     {
       metric: 'CPU time of the page per frame',

@@ -10,6 +10,7 @@ export interface Metric {
     | 'MB'
     | 'calls/s'
     | 'items/s'
+    | 'lines'
     | '×'
     | '%'
     | 'frames/s'

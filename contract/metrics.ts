@@ -33,7 +33,7 @@ export const MetricQuery = z.object({
 })
 export type MetricQuery = z.infer<typeof MetricQuery>
 
-/** The result of a query. It is limited to the six lines with the worst values. */
+/** The result of a query. It is limited to the 100 lines with the worst values, worst first. */
 export const MetricLines = z.object({
   /** A value is null where no sample exists. */
   lines: z.array(z.object({ name: z.string(), values: z.array(z.number().nullable()) })),

@@ -251,7 +251,9 @@ describe('the store', () => {
       gridOf({ fromMs, toMs: fromMs + 19 * 120_000 }),
     )
     expect(lineCount).toBe(100)
-    expect(lines.map(({ values }) => Math.max(...values.map(Number)))).toEqual([94, 95, 96, 97, 98, 99])
+    expect(lines.map(({ values }) => Math.max(...values.map(Number)))).toEqual(
+      [...Array(100).keys()].reverse(),
+    )
     expect(lines[0]?.values).not.toContain(null)
     const day = gridOf({ fromMs, toMs: fromMs + 86_400_000 })
     const summarized = await store.lines(id, { metric: 'group_lag', by: 'none' }, day)

@@ -26,7 +26,7 @@ const RETENTION_S = 90 * DAY_S
 const SUMMARY_S = 600
 /** The UI draws up to 300 points without further down-sampling. */
 const MAX_POINTS = 290
-const MAX_LINES = 6
+const MAX_LINES = 100
 const MAX_TABLE_ROWS = 50_000
 export const MAX_EVENTS = 200
 
@@ -147,11 +147,12 @@ export class MetricStore {
          SELECT ${query.by === 'none' ? "''" : query.by} AS name, index, min(since) AS since, ${combine}(value) AS value
          FROM buckets JOIN metric_series ON id = series GROUP BY ALL
        ), shown AS (
-         SELECT name, count(*) OVER () AS total FROM points GROUP BY name
-         ORDER BY ${combine === 'min' ? 'min(value)' : 'max(value) DESC'}, name LIMIT ${MAX_LINES}
+         SELECT name, count(*) OVER () AS total,
+           row_number() OVER (ORDER BY ${combine === 'min' ? 'min(value)' : 'max(value) DESC'}, name) AS rank
+         FROM points GROUP BY name ORDER BY rank LIMIT ${MAX_LINES}
        )
        SELECT name, index::DOUBLE AS index, since::DOUBLE AS since, value, total::DOUBLE AS total
-       FROM points JOIN shown USING (name) ORDER BY name, index`,
+       FROM points JOIN shown USING (name) ORDER BY rank, index`,
       [],
       signal,
     )

@@ -1,9 +1,11 @@
 /** The `metrics` service: stored series, events, alerts, endpoints and the MBean browser. */
+import { basicAuthorization } from '#broker/http/http-client'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { combineValues } from '#contract/metric-catalog'
-import { MAX_MBEAN_NAMES, METRICS_INTERVAL_MS, type MetricEvent, type MetricLines } from '#contract/metrics'
+import { MAX_MBEAN_NAMES, METRICS_INTERVAL_MS, type MetricLines } from '#contract/metrics'
 import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
+import { actionEvents } from './action-events.ts'
 import type { Collector } from './collector.ts'
 import { gridOf, MAX_EVENTS } from './metric-store.ts'
 import { promqlOf } from './promql.ts'
@@ -63,15 +65,7 @@ export function createMetricsService(collector: Collector, activity: AppServices
         context,
       )) {
         const changes = entries.filter(({ timeMs, error }) => timeMs <= range.toMs && error === null)
-        events.push(
-          ...changes.map(
-            ({ timeMs, action, objectName }): MetricEvent => ({
-              timeMs,
-              tone: 'neutral',
-              text: `You: ${action} ${objectName}`,
-            }),
-          ),
-        )
+        events.push(...actionEvents(changes))
         break
       }
       return events.sort((a, b) => a.timeMs - b.timeMs).slice(-MAX_EVENTS)
@@ -141,8 +135,7 @@ function endpointMethods(
     addEndpoint: async ({ connectionId, endpoint, login }, { signal }) => {
       if (connectionId === LOCAL_CONNECTION_ID)
         throw new AppError('invalid-input', 'The local cluster has its own metrics addresses.')
-      const authorization =
-        login && `Basic ${Buffer.from(`${login.user}:${login.password}`).toString('base64')}`
+      const authorization = login && basicAuthorization(login.user, login.password)
       const samples = await readerOf({ ...endpoint, authorization }, signal).read(sourcesOf([]))
       if (samples.length === 0)
         throw new AppError(

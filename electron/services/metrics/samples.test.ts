@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { parse } from 'yaml'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
+import { actionEvents } from './action-events.ts'
 import { AlertChecker } from './alert-checker.ts'
 import { defaultRules } from './metrics-settings.ts'
 import { prometheusRules, promqlOf } from './promql.ts'
@@ -92,4 +93,16 @@ describe('PromQL', () => {
       'max by (instance, request) (kafka_network_requestmetrics_totaltimems{request="Produce",quantile="0.99"}) > 1000',
     )
   })
+})
+
+it('marks a series of the same action with one event', () => {
+  const changes = [0, 5, 9_000, 60_000].map((timeMs) => ({
+    timeMs,
+    action: 'Create ACL',
+    objectName: 'User:a',
+  }))
+  expect(actionEvents(changes.toReversed()).map(({ timeMs, text }) => [timeMs, text])).toEqual([
+    [0, 'You: Create ACL × 3'],
+    [60_000, 'You: Create ACL User:a'],
+  ])
 })

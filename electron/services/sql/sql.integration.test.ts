@@ -342,6 +342,10 @@ describe('reading', () => {
   })
 
   it('exposes cluster metadata as tables', async () => {
+    await app.services.metrics.status({ connectionId: app.connectionId }, CALL) // waits for the first sample
+    expect(
+      await rowsOf("SELECT DISTINCT value::INT, unit FROM kafka.metrics WHERE metric = 'brokers'"),
+    ).toEqual([['1', 'count']])
     const counts = await rowsOf(
       KAFKA_TABLES.map(({ name }) => `SELECT '${name}', count(t) > 0 FROM kafka.${name} t`).join(
         ' UNION ALL ',

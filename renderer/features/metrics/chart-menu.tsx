@@ -31,6 +31,7 @@ export function ChartMenu({ chart, chartContext, data, rule, plot }: ChartMenuPr
   const isPinned =
     chartContext.status?.pins.some((pin) => pin.chart === chart.id && pin.item === item) ?? false
   const disabledReason = data === undefined ? 'The chart has no samples.' : null
+  const allData = data && { timesMs: data.timesMs, series: [...data.series, ...data.otherSeries] }
   const entries: MenuEntry[] = [
     {
       id: 'pin',
@@ -79,7 +80,7 @@ export function ChartMenu({ chart, chartContext, data, rule, plot }: ChartMenuPr
       id: 'csv',
       label: 'Save as CSV',
       disabledReason,
-      onSelect: () => data && saveFile(`${fileName}.csv`, csvOf(data, definition.unit)),
+      onSelect: () => allData && saveFile(`${fileName}.csv`, csvOf(allData, definition.unit)),
     },
   ]
   return (

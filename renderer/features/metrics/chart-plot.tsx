@@ -26,14 +26,18 @@ export function ChartPlot({ chart, chartContext, data, rule }: ChartPlotProps) {
     chartContext.range.toMs - chartContext.range.fromMs === data.range.toMs - data.range.fromMs
   const range = hasSameSpan ? data.range : chartContext.range
   const top = axisTop(
-    Math.max(maximumOf(data.series), unit === '%' && (combine === 'min' || rule !== undefined) ? 100 : 0),
+    Math.max(
+      maximumOf([...data.series, ...data.otherSeries]),
+      unit === '%' && (combine === 'min' || rule !== undefined) ? 100 : 0,
+    ),
     unit,
   )
   // Recharts is slow, so it renders only when its input changes.
   const plot = useMemo(() => {
     const series = isProblem ? data.series.flatMap(splitAtZero) : data.series
-    const bottom = -axisTop(-Math.min(...series.flatMap(({ values }) => values.map(Number))), unit)
-    const hasNegative = series.some(({ values }) => values.some((value) => Number(value) < 0))
+    const minimum = Math.min(
+      ...[...series, ...data.otherSeries].map(({ values }) => Math.min(...values.map(Number))),
+    )
     return (
       <TimeSeriesPlot
         {...{ range, timeZone, unit }}
@@ -41,10 +45,11 @@ export function ChartPlot({ chart, chartContext, data, rule }: ChartPlotProps) {
         colors={series.map(({ color }) => color)}
         gapMs={Number.POSITIVE_INFINITY}
         stackedAxis={{
-          bottom: hasNegative ? bottom : 0,
+          bottom: minimum < 0 ? -axisTop(-minimum, unit) : 0,
           top,
           format: (value) => (value === 0 ? '0' : formatValue(value, unit)),
           isFilled: isProblem === true,
+          backgroundSeries: data.otherSeries,
         }}
       />
     )

@@ -72,7 +72,7 @@ export function ChartRow({ chart, chartContext, crosshair }: ChartRowProps) {
         ) : (
           <div className="metric-empty">
             {isLoading && <Skeleton width="100%" height={2} />}
-            {error !== null && `The samples cannot be read. ${errorMessage(error)}`}
+            {error !== null && <p>The samples cannot be read. {errorMessage(error)}</p>}
             {error === null && data !== undefined && <NoSamples chart={chart} chartContext={chartContext} />}
           </div>
         )}
@@ -85,17 +85,20 @@ function NoSamples({ chart: { definition, item }, chartContext }: Omit<ChartRowP
   if (definition.source !== undefined && chartContext.status?.endpoints.length === 0) {
     return (
       <>
-        This chart needs Jolokia or Prometheus.
+        <p>This chart needs Jolokia or Prometheus.</p>
         <Button isSmall onClick={chartContext.editEndpoints}>
           Add a metrics address
         </Button>
       </>
     )
   }
-  if (definition.source?.itemKey === 'request') return `No ${item} requests were sampled in this time range.`
-  return definition.source?.itemKey === 'error'
-    ? 'No errors were sampled in this time range.'
-    : 'No samples in this time range. Loupe takes one every 10 seconds.'
+  if (definition.source?.itemKey === 'request')
+    return <p>No {item} requests were sampled in this time range.</p>
+  return definition.source?.itemKey === 'error' ? (
+    <p>No errors were sampled in this time range.</p>
+  ) : (
+    <p>No samples in this time range. Loupe takes one every 10 seconds.</p>
+  )
 }
 
 /** The legend. It moves to the point that is nearest to the crosshair, and shows its values. */
@@ -137,7 +140,12 @@ function Readout({ chart, chartContext, crosshair, data }: ChartRowProps & { rea
             `vs ${textOf(data.series.find((line) => line.name === `${name}, compared`)?.values[index])}`}
         </span>
       ))}
-      {atMs === null && data.hiddenCount > 0 && <span className="metric-more">{data.hiddenCount} more</span>}
+      {atMs === null && data.otherCount > 0 && (
+        <span className="metric-more">
+          <span className="series-color" />
+          {data.otherCount} more
+        </span>
+      )}
     </div>
   )
 }

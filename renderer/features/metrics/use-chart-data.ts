@@ -11,12 +11,19 @@ export interface ChartLine extends Series {
 }
 
 export interface ChartData extends TimeSeries {
+  /** The series with the worst values. Each has its own colour. */
   readonly series: readonly ChartLine[]
+  /** The remaining series. They are drawn in grey. */
+  readonly otherSeries: readonly Series[]
   /** The current value of each query. */
   readonly current: readonly (number | null)[]
   readonly range: TimeRange
-  readonly hiddenCount: number
+  /** Number of series without a colour, including those above the limit of a query. */
+  readonly otherCount: number
 }
+
+/** More colours and names would be hard to tell apart. */
+const MAX_COLORED_LINES = 6
 
 const CATEGORIES = Array.from({ length: 9 }, (_, index) => `--cat-${index}`)
 
@@ -38,21 +45,27 @@ export function useChartData(chart: Chart, { range, refreshedAtMs, compareMs }: 
       const { timesMs, results } = await read(0)
       const comparisonResults = compareMs === 0 ? [] : (await read(compareMs)).results
       const colors = new Map<string, string>()
+      const coloredNames = results.map(({ lines }) =>
+        lines.slice(0, MAX_COLORED_LINES).map(({ name }) => name),
+      )
       const linesOf = (all: typeof results) =>
         all.flatMap(({ lines }, index) =>
-          lines.map(({ name: key, values }): ChartLine => {
-            const { by, label } = chart.queries[index] ?? {}
-            const name = label ?? (by === 'node' ? nodeLabel(key) : key || chart.title)
-            const brokerId = by === 'node' ? brokerIdOf(key) : null
-            const free = (chart.isProblem ? ['--bad'] : colorsFor(key, by)).find(
-              (token) => ![...colors.values()].includes(`var(${token})`),
-            )
-            const color =
-              colors.get(name) ??
-              (brokerId === null ? `var(${free ?? '--text-muted'})` : brokerColor(brokerId))
-            colors.set(name, color)
-            return { name, values, brokerId, color }
-          }),
+          lines
+            .filter(({ name }) => coloredNames[index]?.includes(name))
+            .sort(byName)
+            .map(({ name: key, values }): ChartLine => {
+              const { by, label } = chart.queries[index] ?? {}
+              const name = label ?? (by === 'node' ? nodeLabel(key) : key || chart.title)
+              const brokerId = by === 'node' ? brokerIdOf(key) : null
+              const free = (chart.isProblem ? ['--bad'] : colorsFor(key, by)).find(
+                (token) => ![...colors.values()].includes(`var(${token})`),
+              )
+              const color =
+                colors.get(name) ??
+                (brokerId === null ? `var(${free ?? '--text-muted'})` : brokerColor(brokerId))
+              colors.set(name, color)
+              return { name, values, brokerId, color }
+            }),
         )
       return {
         range,
@@ -66,11 +79,24 @@ export function useChartData(chart: Chart, { range, refreshedAtMs, compareMs }: 
           })),
         ],
         current: results.map(({ current }) => current),
-        hiddenCount: results.reduce((sum, { lines, lineCount }) => sum + lineCount - lines.length, 0),
+        otherSeries: results.flatMap(({ lines }, index) =>
+          lines.slice(MAX_COLORED_LINES).map(({ name, values }) => ({
+            name: chart.queries[index]?.by === 'node' ? nodeLabel(name) : name,
+            values,
+          })),
+        ),
+        otherCount: results.reduce(
+          (sum, { lineCount }) => sum + Math.max(0, lineCount - MAX_COLORED_LINES),
+          0,
+        ),
       }
     },
     { version: [range, refreshedAtMs, compareMs] },
   )
+}
+
+function byName(left: Series, right: Series): number {
+  return left.name.localeCompare(right.name, 'en', { numeric: true })
 }
 
 /**

@@ -11,7 +11,8 @@ import {
 import { formatCompact } from '../../lib/format-number.ts'
 import type { TimeZone } from '../../lib/format-time.ts'
 import { maximumOf, PLOT_TOP, roundUp, TIME_AXIS_HEIGHT, timeTicks, VALUE_AXIS_WIDTH } from './axis.ts'
-import { type PlotRow, plotRows, type TimeRange, type TimeSeries } from './time-series.ts'
+import { BackgroundLines } from './background-lines.tsx'
+import { type PlotRow, plotRows, type Series, type TimeRange, type TimeSeries } from './time-series.ts'
 
 export interface TimeSeriesPlotProps {
   readonly data: TimeSeries
@@ -26,6 +27,8 @@ export interface TimeSeriesPlotProps {
     readonly top: number
     readonly format: (value: number) => string
     readonly isFilled: boolean
+    /** Series that are drawn as faint lines behind the others. */
+    readonly backgroundSeries: readonly Series[]
   }
 }
 
@@ -82,6 +85,14 @@ export function TimeSeriesPlot(props: TimeSeriesPlotProps) {
           tick={tick}
           axisLine={false}
         />
+        {stackedAxis !== undefined && stackedAxis.backgroundSeries.length > 0 && (
+          <BackgroundLines
+            data={{ timesMs: props.data.timesMs, series: stackedAxis.backgroundSeries }}
+            range={props.range}
+            bottom={stackedAxis.bottom}
+            top={stackedAxis.top}
+          />
+        )}
         {data.series.map(({ name, isDashed }, index) => (
           <Area
             key={name}

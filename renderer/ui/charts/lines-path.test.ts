@@ -1,0 +1,16 @@
+import { expect, it } from 'vitest'
+import { linesPath } from './lines-path.ts'
+
+it('draws each series, keeps its gaps, and stays inside the area', () => {
+  const series = [
+    { name: 'a', values: [0, 5, null, 10] },
+    { name: 'b', values: [null, null, 10, 0] },
+  ]
+  const area = { x: 10, y: 0, width: 100, height: 50 }
+  expect(
+    linesPath(
+      { timesMs: [-5, 10, 15, 20], series },
+      { range: { fromMs: 0, toMs: 20 }, bottom: 0, top: 10, area },
+    ),
+  ).toBe('M10 50.0L60 25.0M110 0.0M85 0.0L110 50.0')
+})

@@ -1,0 +1,27 @@
+import type { TimeRange, TimeSeries } from './time-series.ts'
+
+/** Maps times and values to an area in px. */
+export interface LineScale {
+  readonly range: TimeRange
+  readonly bottom: number
+  readonly top: number
+  readonly area: { readonly x: number; readonly y: number; readonly width: number; readonly height: number }
+}
+
+/** Returns an SVG path with a line for each series. A line is interrupted where a value is missing. */
+export function linesPath({ timesMs, series }: TimeSeries, { range, bottom, top, area }: LineScale): string {
+  const xs = timesMs.map((timeMs) => {
+    const share = Math.max(0, Math.min(1, (timeMs - range.fromMs) / (range.toMs - range.fromMs)))
+    return Math.round(area.x + share * area.width)
+  })
+  const yOf = (value: number) => (area.y + (area.height * (top - value)) / (top - bottom)).toFixed(1)
+  return series
+    .flatMap(({ values }) =>
+      values.map((value, index) =>
+        value === null
+          ? ''
+          : `${typeof values[index - 1] === 'number' ? 'L' : 'M'}${xs[index]} ${yOf(value)}`,
+      ),
+    )
+    .join('')
+}
