@@ -270,6 +270,11 @@ export const TestStep = z.object({
   detail: z.string(),
   /** If the advertised address is unreachable, another address that reaches the same broker. Null otherwise. */
   suggestedAddress: z.string().nullable().default(null),
+  /** For an advertised address: the broker, and how many of the visible partitions it leads. Null otherwise. */
+  broker: z
+    .object({ id: z.number().int(), leaderCount: z.number().int(), partitionCount: z.number().int() })
+    .nullable()
+    .default(null),
 })
 export type TestStep = z.infer<typeof TestStep>
 

@@ -176,7 +176,7 @@ describe('the connection test', () => {
     password: string,
     bootstrapServers = cluster.bootstrap,
   ) => {
-    const steps: Pick<TestStep, 'step' | 'outcome' | 'detail'>[] = []
+    const steps: z.input<typeof TestStep>[] = []
     const settings = { bootstrapServers, schemaRegistry: cluster.schemaRegistry ?? null }
     const test = connections.service.test(
       {
@@ -191,6 +191,7 @@ describe('the connection test', () => {
   }
 
   it('has a result for each step', async () => {
+    await produce(await saveAdmin('tested'), 'tested', 'x')
     const steps = await stepsOf(scram(), client.password)
     expect(steps.map(({ step, outcome }) => `${step} ${outcome}`)).toEqual([
       'resolve ok',
@@ -205,7 +206,21 @@ describe('the connection test', () => {
       'registry ok',
     ])
     expect(steps[2]?.detail).toMatch(/^Signed by .+, valid for \d+ days$/)
+    expect(steps[4]?.detail).toMatch(/^Kafka 4\.\d/)
+    const partitionCount = steps[6]?.broker?.partitionCount
+    expect(steps[6]?.broker).toEqual({ id: 1, leaderCount: partitionCount, partitionCount })
+    expect(partitionCount).toBeGreaterThan(0)
     expect(steps[8]?.detail).toMatch(/^At most \d+ ms apart$/)
+  })
+
+  it('resolves the address that replaces a bootstrap server', async () => {
+    const server = 'broker.invalid:9093'
+    expect((await stepsOf(scram(), client.password, server))[0]?.detail).toContain(
+      'broker.invalid cannot be resolved',
+    )
+    const security = { ...scram(), addresses: { [server]: cluster.bootstrap } }
+    const [first] = await stepsOf(security, client.password, server)
+    expect(first).toMatchObject({ step: 'resolve', outcome: 'ok' })
   })
 
   it('names the security protocol of the port', async () => {
@@ -221,8 +236,16 @@ describe('the connection test', () => {
     ).toContain('requires a login (PLAIN, ')
   })
 
+  it('names the mechanisms of the broker if it does not offer the selected one', async () => {
+    const steps = await stepsOf({ ...scram(), mechanism: 'GSSAPI' }, '')
+    expect(steps[3]?.detail).toMatch(
+      /does not support the SASL mechanism GSSAPI.*supports PLAIN, SCRAM-SHA-256.*Change “SASL mechanism”/,
+    )
+  })
+
   it('ends after the failed authentication, and still tests the registry', async () => {
-    const steps = await stepsOf(scram(), 'wrong')
+    const steps = await stepsOf(scram(), 'wrong', `${cluster.bootstrap},${cluster.bootstrap}`)
+    expect(steps[3]?.detail).toMatch(/Check “User name” and “Password”\.$/)
     expect(steps.map(({ step, outcome }) => `${step} ${outcome}`)).toEqual([
       'resolve ok',
       'connect ok',
@@ -436,9 +459,9 @@ it('reaches the brokers through an SSH server, and explains SSH failures', async
       },
       context(),
     )
-    expect((await steps[Symbol.asyncIterator]().next()).value).toMatchObject({
-      detail: expect.stringContaining(reason),
-    })
+    const details: string[] = []
+    for await (const { detail } of steps) details.push(detail)
+    expect(details).toEqual(['The SSH server resolves 127.0.0.1', expect.stringContaining(reason)])
   }
   const registry = registryWith({ proxy: 'ssh://bastion' }, { registryPassword: tokenOf('admin') })
   restore() // ssh must get its environment from the settings, as in a worker thread

@@ -197,7 +197,7 @@ function fakeConnections(context: FakeContext, options: FakeClientOptions): AppC
     test: async function* (input, call) {
       const [server] = input.bootstrapServers.split(',')
       const target = server ?? ''
-      const steps: readonly Omit<TestStep, 'suggestedAddress'>[] = [
+      const steps: readonly Omit<TestStep, 'suggestedAddress' | 'broker'>[] = [
         { step: 'resolve', target, outcome: 'ok', durationMs: 4, detail: '10.20.0.11' },
         { step: 'connect', target, outcome: 'ok', durationMs: 11, detail: 'Connected to 10.20.0.11:9093' },
         {
@@ -216,7 +216,7 @@ function fakeConnections(context: FakeContext, options: FakeClientOptions): AppC
           outcome: 'failed',
           durationMs: 2_004,
           detail:
-            'kafka-2.internal:9093 cannot be resolved. This machine cannot reach the advertised address. Check advertised.listeners of the broker.',
+            'kafka-2.internal:9093 cannot be resolved. The broker advertises an address that does not work from this machine.',
         },
         {
           step: 'permissions',
@@ -230,7 +230,11 @@ function fakeConnections(context: FakeContext, options: FakeClientOptions): AppC
       for (const step of steps) {
         await pauseMs(240, call?.signal)
         const isFailed = step.outcome === 'failed'
-        yield { ...step, suggestedAddress: isFailed ? 'kafka-2.shop.example:9093' : null }
+        yield {
+          ...step,
+          suggestedAddress: isFailed ? 'kafka-2.shop.example:9093' : null,
+          broker: isFailed ? { id: 2, leaderCount: 41, partitionCount: 123 } : null,
+        }
       }
     },
     diagnose: async function* () {

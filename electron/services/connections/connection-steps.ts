@@ -1,9 +1,10 @@
 /** The steps that check whether a broker is reachable. */
 import dns from 'node:dns/promises'
-import type { KafkaClientOptions } from '#broker'
+import { isIP } from 'node:net'
+import type { ClientAccess, KafkaClientOptions } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
-import type { NetworkConnection } from '#broker/base/network'
+import { type NetworkConnection, NetworkError } from '#broker/base/network'
 import { parseAddress } from '#broker/net/parse-address'
 import type { TestStep } from '#contract/connections'
 import { asSentence } from '../sentence.ts'
@@ -32,6 +33,7 @@ export async function runStep(
     durationMs: Math.round(runtime.clock.monotonicMs() - startedAtMs),
     detail,
     suggestedAddress: null,
+    broker: null,
   })
   try {
     const result = await attempt()
@@ -52,16 +54,21 @@ const ADVICE: Readonly<Record<TestStep['step'], string>> = {
   apiVersions:
     'The broker may be overloaded or require a client certificate, or the port belongs to another program.',
   metadata: 'The broker responds, but does not return the metadata of its cluster.',
-  advertised: 'This machine cannot reach the advertised address. Check advertised.listeners of the broker.',
+  advertised: 'The broker advertises an address that does not work from this machine.',
   permissions: '',
   clock: '',
   registry: '',
 }
 
-/** Returns the IP addresses of a `host:port`. */
-export async function resolve(server: string): Promise<string> {
-  const addresses = await dns.lookup(parseAddress(server).host, { all: true })
-  return `Resolves to ${addresses.map(({ address }) => address).join(', ')}`
+/** Looks up the IP addresses of a `host:port`, or of the address that replaces it. */
+export async function resolve(server: string, access: ClientAccess | null): Promise<string> {
+  const { host } = parseAddress(access?.addresses?.[server] ?? server)
+  if (access?.proxy) return `The ${access.proxy.type === 'ssh' ? 'SSH server' : 'proxy'} resolves ${host}`
+  if (isIP(host) !== 0) return `${host} needs no lookup`
+  const addresses = await dns.lookup(host, { all: true }).catch((cause: unknown) => {
+    throw new NetworkError('OTHER', `The name ${host} cannot be resolved`, { cause })
+  })
+  return `${host} is ${addresses.map(({ address }) => address).join(', ')}`
 }
 
 /** Opens a connection and closes it. Returns the closed connection. */

@@ -27,6 +27,7 @@ import { watchEvents } from '../watch.ts'
 import { clientAccessOf, registryAddressOf } from './client-access.ts'
 import { connectionTransfer } from './connection-transfer.ts'
 import { type BrokerAddress, diagnoseBrokers } from './diagnose-brokers.ts'
+import { kafkaVersionOf } from './kafka-version.ts'
 import { separateSecrets } from './separate-secrets.ts'
 import { testConnection } from './test-connection.ts'
 
@@ -111,11 +112,14 @@ export class Connections implements ClusterAccess {
         const { runtime } = this.#options
         return testConnection({ ...settings, secrets: withChanges(saved, secrets), runtime, signal })
       },
-      diagnose: ({ connectionId }, { signal }) =>
-        diagnoseBrokers(this.#addressesOf(connectionId), {
-          runtime: this.#runtimeWith(this.address(connectionId).access),
-          signal,
-        }),
+      diagnose: ({ connectionId }, { signal }) => {
+        const { access } = this.address(connectionId)
+        return diagnoseBrokers(
+          this.#addressesOf(connectionId),
+          { runtime: this.#runtimeWith(access), signal },
+          access,
+        )
+      },
       retry: async ({ connectionId }) => {
         const openClient = this.#openClients.get(connectionId)
         if (openClient !== undefined) openClient.isRejected = false
@@ -405,7 +409,7 @@ export class Connections implements ClusterAccess {
         clusterId: cluster.clusterId,
         brokerCount: cluster.brokers.length,
         upBrokerCount: cluster.brokers.filter(({ isFenced }) => !isFenced).length,
-        kafkaVersion: versionOf(cluster.features.get('metadata.version')),
+        kafkaVersion: kafkaVersionOf(cluster.features),
         error: null,
         failingSinceMs: null,
         nextCheckMs: null,
@@ -445,26 +449,6 @@ function idleState(id: ConnectionId): ConnectionState {
     failingSinceMs: null,
     nextCheckMs: null,
   }
-}
-
-/** The lowest `metadata.version` of each Kafka release. */
-const METADATA_VERSIONS: readonly (readonly [number, string])[] = [
-  [30, '4.3'],
-  [28, '4.2'],
-  [26, '4.1'],
-  [22, '4.0'],
-  [21, '3.9'],
-  [20, '3.8'],
-  [15, '3.7'],
-  [12, '3.6'],
-  [9, '3.5'],
-  [8, '3.4'],
-  [4, '3.3'],
-]
-
-function versionOf(level: number | undefined): string | null {
-  if (level === undefined) return null
-  return METADATA_VERSIONS.find(([first]) => level >= first)?.[1] ?? null
 }
 
 function sharesAddress(addresses: string, otherAddresses: string): boolean {

@@ -28,7 +28,8 @@ it('returns the failed step of each broker, and ends when all brokers are checke
   ]
   const { signal } = new AbortController()
   const items: BrokerDiagnosis[][] = []
-  for await (const item of diagnoseBrokers(brokers, { runtime: systemRuntime, signal })) items.push(item)
+  for await (const item of diagnoseBrokers(brokers, { runtime: systemRuntime, signal }, null))
+    items.push(item)
   expect(items[0]).toMatchObject(brokers.map((broker) => ({ ...broker, steps: [], isRunning: true })))
   const results = items
     .at(-1)
@@ -38,4 +39,14 @@ it('returns the failed step of each broker, and ends when all brokers are checke
     [false, 'resolve ok', 'connect failed'],
     [false, 'resolve failed'],
   ])
+})
+
+it('leaves the name lookup to the proxy', async () => {
+  const proxy = { type: 'socks5', host: '127.0.0.1', port: 1, login: null } as const
+  const context = { runtime: systemRuntime, signal: new AbortController().signal }
+  const brokers = [{ brokerId: 1, address: 'broker.invalid:9092' }]
+  let first: BrokerDiagnosis['steps'][number] | undefined
+  for await (const [diagnosis] of diagnoseBrokers(brokers, context, { sasl: null, tls: null, proxy }))
+    first = diagnosis?.steps[0]
+  expect(first).toMatchObject({ outcome: 'ok', detail: 'The proxy resolves broker.invalid' })
 })

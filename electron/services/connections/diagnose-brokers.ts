@@ -1,5 +1,5 @@
 /** Checks why the brokers of a cluster do not respond: each broker separately, and all in parallel. */
-import { KafkaClient } from '#broker'
+import { type ClientAccess, KafkaClient } from '#broker'
 import { describeError } from '#broker/base/logger'
 import { apiVersions } from '#broker/wire/generated/api-versions'
 import type { BrokerDiagnosis, TestStep } from '#contract/connections'
@@ -15,11 +15,12 @@ export type BrokerAddress = Pick<BrokerDiagnosis, 'brokerId' | 'address'>
 export async function* diagnoseBrokers(
   brokers: readonly BrokerAddress[],
   context: StepContext,
+  access: ClientAccess | null,
 ): AsyncGenerator<BrokerDiagnosis[]> {
   const diagnoses: BrokerDiagnosis[] = brokers
     .slice(0, MAX_DIAGNOSED)
     .map((broker) => ({ ...broker, steps: [], isRunning: true }))
-  const checks = diagnoses.map(({ address }) => checkBroker(address, context))
+  const checks = diagnoses.map(({ address }) => checkBroker(address, context, access))
   const next = async (index: number) => ({ index, result: await checks[index]?.next() })
   const pendingSteps = new Map(checks.map((_, index) => [index, next(index)]))
   yield [...diagnoses]
@@ -39,9 +40,13 @@ export async function* diagnoseBrokers(
 }
 
 /** Ends after the first failed step. */
-async function* checkBroker(address: string, context: StepContext): AsyncGenerator<TestStep> {
+async function* checkBroker(
+  address: string,
+  context: StepContext,
+  access: ClientAccess | null,
+): AsyncGenerator<TestStep> {
   const steps = [
-    ['resolve', () => resolve(address)],
+    ['resolve', () => resolve(address, access)],
     ['connect', () => connect(context, address)],
     ['apiVersions', () => requestVersions(context, address)],
   ] as const

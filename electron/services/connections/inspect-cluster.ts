@@ -46,7 +46,11 @@ export async function checkPermissions(client: KafkaClient, limits: Limits): Pro
   const [first] = missing
   if (first === undefined) return 'All operations on the cluster'
   const names = missing.map(([, name]) => name).join(', ')
-  return { warning: `No ${names} on the cluster: ${missing.map(([, , effect]) => effect).join('; ')}` }
+  const effects =
+    missing.length === CLUSTER_OPERATIONS.length
+      ? 'you can use only the topics and groups that your ACLs allow'
+      : missing.map(([, , effect]) => effect).join('; ')
+  return { warning: `No ${names} on the cluster: ${effects}` }
 }
 
 /** Compares the clock of this machine with the clock of the controller, which DescribeQuorum reports (KIP-836). */
@@ -66,7 +70,8 @@ export async function checkClock(client: KafkaClient, clock: Clock, limits: Limi
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error
   }
-  if (controllerTimeMs === undefined || controllerTimeMs <= 0) return 'The cluster does not report its time'
+  if (controllerTimeMs === undefined || controllerTimeMs <= 0)
+    return 'The cluster does not report its time to this user'
   const receivedAtMs = clock.nowMs()
   // The controller read its clock between the request and the response.
   const differenceMs = Math.max(0, sentAtMs - controllerTimeMs, controllerTimeMs - receivedAtMs)

@@ -4,14 +4,24 @@
  */
 
 import { z } from 'zod'
-import { type ClientAccess, KafkaClient, securedNetwork } from '#broker'
+import { type ClientAccess, KafkaClient, KafkaError, securedNetwork } from '#broker'
+import { describeError } from '#broker/base/logger'
+import { NetworkError } from '#broker/base/network'
 import { DAY_MS } from '#broker/base/units'
-import type { ConnectionSecrets, ConnectionSecurity, TestStep } from '#contract/connections'
+import {
+  type ConnectionSecrets,
+  type ConnectionSecurity,
+  LOGIN_LABELS,
+  type SaslMechanism,
+  type TestStep,
+} from '#contract/connections'
 import { RegistryClient } from '../registry-client.ts'
+import { asSentence } from '../sentence.ts'
 import { clientAccessOf, registryAddressOf } from './client-access.ts'
 import { connect, openOnce, resolve, runStep, STEP_TIMEOUT_MS, type StepContext } from './connection-steps.ts'
 import { detectProtocol } from './detect-protocol.ts'
 import { checkClock, checkPermissions, findAddressOf } from './inspect-cluster.ts'
+import { kafkaVersionOf } from './kafka-version.ts'
 
 /** Maximum number of advertised addresses to test. */
 const MAX_ADVERTISED = 20
@@ -48,9 +58,8 @@ export async function* testConnection(input: TestSettings & StepContext): AsyncG
 async function* testServers(context: TestContext): AsyncGenerator<TestStep, string[]> {
   const { servers, access, settings } = context
   const reachable: string[] = []
-  const isDirect = (access?.proxy ?? null) === null // a proxy resolves the names itself
   const steps = [
-    ...(isDirect ? [['resolve', (server: string) => resolve(server)] as const] : []),
+    ['resolve', (server: string) => resolve(server, access)] as const,
     [
       'connect',
       (server: string) => connect(withAccessOverrides(context, { sasl: null, tls: null }), server),
@@ -75,6 +84,8 @@ async function* testServers(context: TestContext): AsyncGenerator<TestStep, stri
       const result = await runStep(context, { step, target: server }, () => attempt(server))
       yield step === 'sasl' ? await withProtocolAdvice(context, result) : result
       isReachable = result.outcome !== 'failed'
+      // Further logins would fail for the same reason, and could lock the account.
+      if (!isReachable && step === 'sasl') return reachable
       if (!isReachable) break
     }
     if (isReachable) reachable.push(server)
@@ -106,8 +117,21 @@ async function testTls(context: StepContext, server: string) {
 }
 
 async function testSasl(context: StepContext, server: string, { mechanism, username }: ConnectionSecurity) {
-  await openOnce(context, server)
+  try {
+    await openOnce(context, server)
+  } catch (error) {
+    const cause = error instanceof NetworkError ? error.cause : null
+    const advice = cause instanceof KafkaError ? loginAdvice(cause, mechanism) : null
+    if (advice === null) throw error
+    throw new NetworkError('SASL', `${asSentence(describeError(error))} ${advice}`, { cause })
+  }
   return mechanism === 'GSSAPI' ? 'GSSAPI with your Kerberos ticket' : `${mechanism} as ${username}`
+}
+
+function loginAdvice({ errorName }: KafkaError, mechanism: SaslMechanism): string | null {
+  if (errorName === 'UNSUPPORTED_SASL_MECHANISM') return 'Change “SASL mechanism”.'
+  if (errorName !== 'SASL_AUTHENTICATION_FAILED' || mechanism === 'GSSAPI') return null
+  return `Check “${LOGIN_LABELS[mechanism].join('” and “')}”.`
 }
 
 async function* testCluster(context: TestContext, servers: readonly string[]): AsyncGenerator<TestStep> {
@@ -123,14 +147,19 @@ async function* testCluster(context: TestContext, servers: readonly string[]): A
     let brokers: readonly { readonly brokerId: number; readonly host: string; readonly port: number }[] = []
     const described = await runStep(context, { step: 'apiVersions', target }, async () => {
       const cluster = await client.admin.describeCluster(limits)
-      brokers = cluster.brokers
-      return `Compatible; cluster ${cluster.clusterId ?? 'without an id'}`
+      brokers = cluster.brokers.toSorted((a, b) => a.brokerId - b.brokerId)
+      const version = kafkaVersionOf(cluster.features)
+      return `${version === null ? 'Compatible' : `Kafka ${version}`}, cluster ${cluster.clusterId ?? 'without an id'}`
     })
     yield await withProtocolAdvice(context, described)
     if (described.outcome === 'failed') return
+    let leaderIds: readonly number[] = []
     yield await runStep(context, { step: 'metadata', target }, async () => {
       const metadata = await client.metadata({ ...limits, fresh: true })
-      return `Brokers: ${metadata.brokers.length}, topics: ${metadata.topics.size}`
+      leaderIds = [...metadata.topics.values()].flatMap(({ partitions }) =>
+        partitions.map(({ leaderId }) => leaderId),
+      )
+      return `${counted(metadata.brokers.length, 'broker')}, ${counted(metadata.topics.size, 'topic')}`
     })
     const advertisedAddresses = brokers.map(({ host, port }) => `${host}:${port}`)
     for (const [index, address] of advertisedAddresses.slice(0, MAX_ADVERTISED).entries()) {
@@ -138,12 +167,17 @@ async function* testCluster(context: TestContext, servers: readonly string[]): A
       const brokerId = brokers[index]?.brokerId ?? -1
       const step = await runStep(context, { step: 'advertised', target: address }, async () => {
         await openOnce(securedContext, address)
-        return `Broker ${brokerId} responds at its advertised address`
+        const replacement = context.access?.addresses?.[address]
+        return replacement === undefined ? address : `${address} → ${replacement}`
       })
       const others = context.servers.filter((server) => !advertisedAddresses.includes(server))
-      yield step.outcome === 'failed'
-        ? { ...step, suggestedAddress: await findAddressOf(brokerId, others, securedContext) }
-        : step
+      const leaderCount = leaderIds.filter((id) => id === brokerId).length
+      yield {
+        ...step,
+        broker: { id: brokerId, leaderCount, partitionCount: leaderIds.length },
+        suggestedAddress:
+          step.outcome === 'failed' ? await findAddressOf(brokerId, others, securedContext) : null,
+      }
     }
     yield await runStep(context, { step: 'permissions', target }, () => checkPermissions(client, limits))
     yield await runStep(context, { step: 'clock', target }, () =>
@@ -165,6 +199,10 @@ function testRegistry(context: TestContext): Promise<TestStep> {
       path: 'subjects',
       signal: context.signal,
     })
-    return `Subjects: ${subjects.length}`
+    return counted(subjects.length, 'subject')
   })
+}
+
+function counted(count: number, noun: string): string {
+  return `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
 }

@@ -122,13 +122,16 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
             isData
             autoFocus
           />
-          <TextField
-            label="Name"
-            value={draft.name}
-            onChange={(name) => change({ name })}
-            error={problems.name}
-            maxLength={80}
-          />
+          <div className="connection-name">
+            <TextField
+              label="Name"
+              value={draft.name}
+              onChange={(name) => change({ name })}
+              error={problems.name}
+              maxLength={80}
+            />
+            <ColorPicker value={draft.color} onChange={(color) => change({ color })} />
+          </div>
           <SecurityFields {...fields} />
           <NetworkFields {...fields} />
           <SafetyFields {...fields} />
@@ -138,45 +141,42 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
             onSelect={(security) => change({ security: { ...NO_CONNECTION_SECURITY, ...security } })}
           />
         ) : (
-          <TestResult test={test} onUseAddress={onUseAddress} />
+          <TestResult test={test} settings={tested} onUseAddress={onUseAddress} />
         )}
       </div>
     </Dialog>
   )
 }
 
-/** The environment, the protection mode and the colour. */
+/** The environment and the protection mode. */
 function SafetyFields({ draft, onChange }: Pick<SecurityFieldsProps, 'draft' | 'onChange'>) {
   return (
-    <>
-      <div className="form-columns">
-        <SelectField<Environment>
-          label="Environment"
-          value={draft.environment}
-          options={(['development', 'staging', 'production'] as const).map((value) => ({
-            value,
-            label: ENVIRONMENT_LABELS[value],
-          }))}
-          onChange={(environment) =>
-            onChange({
-              environment,
-              ...(environment === 'production' && draft.guard === 'open' ? { guard: 'typed' } : {}),
-            })
-          }
-        />
-        <SelectField<GuardMode>
-          label="Changes"
-          value={draft.guard}
-          help={GUARD_EXPLANATIONS[draft.guard]}
-          options={(['open', 'ask', 'typed', 'readOnly'] as const).map((value) => ({
-            value,
-            label: GUARD_LABELS[value],
-          }))}
-          onChange={(guard) => onChange({ guard })}
-        />
-      </div>
-      <ColorPicker value={draft.color} onChange={(color) => onChange({ color })} />
-    </>
+    <div className="form-columns">
+      <SelectField<Environment>
+        label="Environment"
+        value={draft.environment}
+        options={(['development', 'staging', 'production'] as const).map((value) => ({
+          value,
+          label: ENVIRONMENT_LABELS[value],
+        }))}
+        onChange={(environment) =>
+          onChange({
+            environment,
+            ...(environment === 'production' && draft.guard === 'open' ? { guard: 'typed' } : {}),
+          })
+        }
+      />
+      <SelectField<GuardMode>
+        label="Changes"
+        value={draft.guard}
+        help={GUARD_EXPLANATIONS[draft.guard]}
+        options={(['open', 'ask', 'typed', 'readOnly'] as const).map((value) => ({
+          value,
+          label: GUARD_LABELS[value],
+        }))}
+        onChange={(guard) => onChange({ guard })}
+      />
+    </div>
   )
 }
 

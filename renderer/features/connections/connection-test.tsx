@@ -1,28 +1,24 @@
-import { useCallback, useMemo, useState } from 'react'
+import { type ReactNode, useCallback, useState } from 'react'
 import type { TestStep } from '#contract/connections'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { type StreamView, useStream } from '../../bridge/use-stream.ts'
+import { cx } from '../../lib/cx.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
 import { StateDot } from '../../ui/badge.tsx'
 import { Button } from '../../ui/button.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import type { ConnectionDraft } from './connection-form.ts'
+import { rowsOf, STEP_LABELS, summaryOf, type TestRow, type TestSummary } from './test-rows.ts'
 
-const STEP_LABELS: Readonly<Record<TestStep['step'], string>> = {
-  resolve: 'DNS',
-  connect: 'TCP',
-  tls: 'TLS',
-  sasl: 'SASL',
-  apiVersions: 'API versions',
-  metadata: 'Metadata',
-  advertised: 'Broker',
-  permissions: 'Permissions',
-  clock: 'Clock',
-  registry: 'Registry',
-}
-
-const TONES = { ok: 'good', warning: 'notice', failed: 'bad' } as const
+const TONES = {
+  ok: 'good',
+  warning: 'notice',
+  failed: 'bad',
+  running: 'busy',
+  waiting: 'unknown',
+  skipped: 'unknown',
+} as const
 
 /** Maximum number of steps of a test: up to four for each bootstrap server, and one for each advertised broker. */
 const MAX_STEPS = 500
@@ -47,105 +43,88 @@ export function useConnectionTest(settings: TestedSettings | null): ConnectionTe
 
 export interface TestResultProps {
   readonly test: ConnectionTestView
+  readonly settings: TestedSettings
   /** Replaces an advertised address, and tests the connection again. */
   readonly onUseAddress: (advertised: string, address: string) => void
 }
 
 /** The result of a connection test, and each step with its time. */
-export function TestResult({ test, onUseAddress }: TestResultProps) {
+export function TestResult({ test, settings, onUseAddress }: TestResultProps) {
   const { items, state, error } = test
-  const summary = useMemo(() => summaryOf(items), [items])
-  const isRunning = state === 'open'
-  const tone = isRunning ? 'busy' : error === null ? summary.tone : 'bad'
+  const { protocol } = settings.security
+  const isRunning = state === 'idle' || state === 'open'
+  const summary: TestSummary =
+    error === null ? summaryOf(items) : { tone: 'bad', text: 'The test cannot run', effect: error.message }
+  const rows = rowsOf(items, { protocol, isRunning, hasRegistry: settings.schemaRegistry !== null })
   return (
     <section className="test-result" aria-label="Connection test">
-      <h3 className="test-summary" aria-live="polite">
-        <StateDot tone={tone} label={isRunning ? 'Testing' : (error?.message ?? summary.text)} />
-      </h3>
+      <div className="test-summary" aria-live="polite">
+        <h3>
+          <StateDot tone={isRunning ? 'busy' : summary.tone} label={isRunning ? 'Testing' : summary.text} />
+        </h3>
+        <p>{isRunning ? 'The test changes nothing in the cluster.' : summary.effect}</p>
+      </div>
       <ul className="test-steps" aria-label="Steps of the test">
-        {items.map((step) => (
-          <Step key={`${step.step} ${step.target}`} step={step} onUseAddress={onUseAddress} />
+        {rows.map((row) => (
+          <Row key={`${row.step} ${'target' in row ? row.target : ''}`} row={row}>
+            {row.outcome === 'failed' && row.broker !== null && (
+              <AddressFix step={row} onUse={(address) => onUseAddress(row.target, address)} />
+            )}
+          </Row>
         ))}
       </ul>
     </section>
   )
 }
 
-function Step({ step, onUseAddress }: { readonly step: TestStep } & Pick<TestResultProps, 'onUseAddress'>) {
-  const isFailed = step.outcome === 'failed'
-  const showsTarget = (isFailed || STEPS_WITH_ADDRESS.has(step.step)) && !step.detail.includes(step.target)
+function Row({ row, children }: { readonly row: TestRow; readonly children: ReactNode }) {
+  const step = 'target' in row ? row : null
+  const label = step?.broker ? `Broker ${step.broker.id}` : STEP_LABELS.get(row.step)
+  const showsTarget = step?.outcome === 'failed' && !step.detail.includes(step.target.replace(/:\d+$/, ''))
   return (
-    <li className={isFailed ? 'test-step--failed' : ''}>
-      <StateDot tone={TONES[step.outcome]} label={STEP_LABELS[step.step]} />
+    <li data-outcome={row.outcome}>
+      <StateDot tone={TONES[row.outcome]} label={label ?? ''} />
       <span className="test-detail">
-        {showsTarget && <span className="mono">{step.target} </span>}
-        <span className="secondary">{step.detail}</span>
-        {isFailed && step.step === 'advertised' && (
-          <AddressSuggestion step={step} onUse={(address) => onUseAddress(step.target, address)} />
-        )}
+        {showsTarget && <span className="mono">{step.target}</span>}
+        <span className={cx(step?.broker && step.outcome === 'ok' && 'mono')}>{row.detail}</span>
       </span>
-      <span className="test-time">{formatDuration(step.durationMs)}</span>
+      <span className="test-time">{step !== null && formatDuration(step.durationMs)}</span>
+      {children}
     </li>
   )
 }
 
-/** These steps run once per server, so their rows show the address. */
-const STEPS_WITH_ADDRESS: ReadonlySet<TestStep['step']> = new Set(['resolve', 'advertised'])
-
-/** The address is editable, for example for the local end of a tunnel. */
-function AddressSuggestion({
-  step,
-  onUse,
-}: {
-  readonly step: TestStep
-  readonly onUse: (address: string) => void
-}) {
-  const [address, setAddress] = useState(step.suggestedAddress ?? '')
-  const text =
-    step.suggestedAddress === null
-      ? 'If you know an address that reaches this broker, for example a tunnel, use it instead:'
-      : 'The broker responds at this address from your text:'
+/** The two fixes for an advertised address. The address is editable, for example for the local end of a tunnel. */
+function AddressFix({ step, onUse }: { readonly step: TestStep; readonly onUse: (address: string) => void }) {
+  const [text, setText] = useState(step.suggestedAddress ?? '')
+  const address = text.trim()
   return (
-    <span className="test-suggestion">
-      <span>{text}</span>
-      <span className="row">
+    <>
+      <p className="test-hint">
+        {step.suggestedAddress === null
+          ? 'Enter an address that reaches this broker, or use an SSH tunnel.'
+          : 'The broker also responds at one of your bootstrap servers:'}
+      </p>
+      <div className="test-fix">
+        <span>Change here</span>
         <TextField
           ariaLabel={`Address for ${step.target}`}
-          value={address}
-          onChange={setAddress}
+          value={text}
+          onChange={setText}
           placeholder="host:port"
           isData
         />
         <Button
-          onClick={() => onUse(address.trim())}
-          disabledReason={/:\d+$/.test(address.trim()) ? null : 'Enter the address as host:port'}
+          onClick={() => onUse(address)}
+          disabledReason={/:\d+$/.test(address) ? null : 'Enter the address as host:port'}
         >
           Use this address
         </Button>
-      </span>
-    </span>
+      </div>
+      <div className="test-fix">
+        <span>Or on the broker</span>
+        <span className="mono">advertised.listeners=LISTENER://{address || 'HOST:PORT'}</span>
+      </div>
+    </>
   )
-}
-
-const FAILURES: Readonly<Partial<Record<TestStep['step'], string>>> = {
-  tls: 'The port is open, but TLS failed.',
-  sasl: 'The port is open, but the login failed.',
-  apiVersions: 'The port is open, but the first request failed.',
-}
-
-function summaryOf(steps: readonly TestStep[]): {
-  readonly tone: 'good' | 'notice' | 'bad'
-  readonly text: string
-} {
-  const failedSteps = steps.filter(({ outcome }) => outcome === 'failed')
-  if (steps.length === 0) return { tone: 'bad', text: 'The test ended without a result.' }
-  if (failedSteps.length === 0) return { tone: 'good', text: 'The cluster is reachable from this machine.' }
-  if (!steps.some(({ step, outcome }) => step === 'metadata' && outcome !== 'failed')) {
-    const reason = failedSteps.map(({ step }) => FAILURES[step]).find(Boolean)
-    return { tone: 'bad', text: reason ?? 'The cluster is not reachable from this machine.' }
-  }
-  const brokerCount = failedSteps.filter(({ step }) => step === 'advertised').length
-  if (brokerCount === 0) return { tone: 'notice', text: 'Connected, but one step failed.' }
-  const brokers = brokerCount === 1 ? 'one broker' : `${brokerCount} brokers`
-  return { tone: 'bad', text: `Connected, but ${brokers} cannot be reached.` }
 }

@@ -1,7 +1,8 @@
 import { useState } from 'react'
 import { StateDot } from '../../ui/badge.tsx'
 import { TextArea } from '../../ui/text-field.tsx'
-import { type PastedSettings, readSettings, type UnusedSetting } from './paste/read-settings.ts'
+import { NOT_NEEDED, type PastedSettings, readSettings } from './paste/read-settings.ts'
+import { understoodNames } from './paste/understood-names.ts'
 
 /** Maximum number of unused settings to list. */
 const MAX_LISTED = 6
@@ -11,11 +12,11 @@ const MAX_LISTED = 6
  */
 export function PasteField({ onRead }: { readonly onRead: (settings: PastedSettings) => void }) {
   const [text, setText] = useState('')
-  const [unused, setUnused] = useState<readonly UnusedSetting[] | null>(null)
+  const [result, setResult] = useState<PasteResultProps | null>(null)
   const read = (next: string) => {
     const settings = readSettings(next)
     setText(settings === null ? next : '')
-    setUnused(settings?.unused ?? null)
+    setResult(settings && { understood: understoodNames(settings), unused: settings.unused })
     if (settings !== null) onRead(settings)
   }
   return (
@@ -33,8 +34,8 @@ export function PasteField({ onRead }: { readonly onRead: (settings: PastedSetti
         isData
       />
       <div aria-live="polite">
-        {unused !== null && <PasteResult unused={unused} />}
-        {unused === null && text.length > 1 && (
+        {result !== null && <PasteResult {...result} />}
+        {result === null && text.length > 1 && (
           <StateDot tone="notice" label="This text contains no bootstrap servers." />
         )}
       </div>
@@ -42,22 +43,35 @@ export function PasteField({ onRead }: { readonly onRead: (settings: PastedSetti
   )
 }
 
-function PasteResult({ unused }: { readonly unused: readonly UnusedSetting[] }) {
-  // Unused producer and consumer settings are normal, so list only the other unused settings.
-  const listedSettings = unused.filter(({ reason }) => reason !== 'not needed for a connection')
+interface PasteResultProps extends Pick<PastedSettings, 'unused'> {
+  readonly understood: readonly string[]
+}
+
+function PasteResult({ understood, unused }: PasteResultProps) {
+  const problems = unused.filter(({ reason }) => reason !== NOT_NEEDED)
+  const notNeeded = unused.filter(({ reason }) => reason === NOT_NEEDED).map(({ name }) => name)
+  const rest = ({ length }: readonly unknown[]) => length > MAX_LISTED && ` and ${length - MAX_LISTED} more`
   return (
-    <>
-      <StateDot tone="good" label="The form contains the settings of the text." />
-      {listedSettings.length > 0 && (
-        <ul className="paste-unused" aria-label="Settings that are not used">
-          {listedSettings.slice(0, MAX_LISTED).map(({ name, reason }) => (
-            <li key={name}>
-              <StateDot tone="notice" label="Not used:" /> <span className="mono">{name}</span>, {reason}
-            </li>
-          ))}
-          {listedSettings.length > MAX_LISTED && <li>and {listedSettings.length - MAX_LISTED} more</li>}
-        </ul>
+    <dl className="paste-result">
+      <dt>Understood</dt>
+      <dd>{understood.join(', ')}</dd>
+      {problems.length > 0 && <dt>Not used</dt>}
+      {problems.slice(0, MAX_LISTED).map(({ name, reason }) => (
+        <dd key={name}>
+          <StateDot tone="notice" label="Warning" isLabelHidden /> <span className="mono">{name}</span>,{' '}
+          {reason}
+        </dd>
+      ))}
+      {problems.length > MAX_LISTED && <dd>{rest(problems)}</dd>}
+      {notNeeded.length > 0 && (
+        <>
+          <dt>Not needed</dt>
+          <dd className="secondary" title={notNeeded.join(', ')}>
+            <span className="mono">{notNeeded.slice(0, MAX_LISTED).join(', ')}</span>
+            {rest(notNeeded)}
+          </dd>
+        </>
       )}
-    </>
+    </dl>
   )
 }

@@ -1,5 +1,6 @@
 import { describe, expect, it } from 'vitest'
 import { readSettings } from './read-settings.ts'
+import { understoodNames } from './understood-names.ts'
 
 describe('readSettings', () => {
   it.each([
@@ -58,6 +59,9 @@ describe('readSettings', () => {
         { name: 'acks', reason: 'not needed for a connection' },
       ],
     })
+    expect(settings && understoodNames(settings).join(', ')).toBe(
+      '2 servers, SASL_SSL, SCRAM-SHA-512, user billing, password, trusted certificates',
+    )
   })
 
   it('reads a Spring application.yml', () => {

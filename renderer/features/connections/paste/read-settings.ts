@@ -8,8 +8,11 @@ import {
 import { brokerEntries } from './broker-entries.ts'
 import { type Entries, readEntries } from './read-entries.ts'
 
+/** The reason for the settings of producers and consumers. */
+export const NOT_NEEDED = 'not needed for a connection'
+
 /** A pasted setting that Loupe does not use. */
-export interface UnusedSetting {
+interface UnusedSetting {
   readonly name: string
   readonly reason: string
 }
@@ -265,5 +268,5 @@ function reasonFor(name: string): string {
   if (/interceptor|(^|\.)(de)?serializer|callback\.handler/.test(name)) return 'only for Java'
   return SECURITY_OR_NETWORK_SETTINGS.test(name) && !AUTO_DETECTED_SETTINGS.test(name)
     ? 'Loupe does not support this setting'
-    : 'not needed for a connection'
+    : NOT_NEEDED
 }

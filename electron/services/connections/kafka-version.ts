@@ -1,0 +1,21 @@
+/** The lowest `metadata.version` of each Kafka release. */
+const METADATA_VERSIONS: readonly (readonly [number, string])[] = [
+  [30, '4.3'],
+  [28, '4.2'],
+  [26, '4.1'],
+  [22, '4.0'],
+  [21, '3.9'],
+  [20, '3.8'],
+  [15, '3.7'],
+  [12, '3.6'],
+  [9, '3.5'],
+  [8, '3.4'],
+  [4, '3.3'],
+]
+
+/** Returns the release, for example `4.3`, from the feature levels of a cluster. Null for a cluster with ZooKeeper. */
+export function kafkaVersionOf(features: ReadonlyMap<string, number>): string | null {
+  const level = features.get('metadata.version')
+  if (level === undefined) return null
+  return METADATA_VERSIONS.find(([first]) => level >= first)?.[1] ?? null
+}

@@ -1,0 +1,26 @@
+import { plural } from '../../../lib/format-number.ts'
+import type { PastedSettings } from './read-settings.ts'
+
+/** Lists the settings that a pasted text contains. It names a secret, but does not include its value. */
+export function understoodNames({
+  bootstrapServers,
+  schemaRegistry,
+  security,
+  secrets,
+}: PastedSettings): string[] {
+  const serverCount = bootstrapServers?.split(',').length ?? 0
+  return [
+    serverCount > 0 && plural(serverCount, 'server'),
+    security.protocol,
+    security.protocol?.startsWith('SASL') && security.mechanism,
+    security.username && `user ${security.username}`,
+    secrets.password && 'password',
+    security.tokenUrl && 'token endpoint',
+    security.region && `region ${security.region}`,
+    security.trustStore && 'trusted certificates',
+    (security.keyStore || secrets.clientKey) && 'client certificate',
+    security.checksHostName === false && 'no host name check',
+    schemaRegistry && 'schema registry',
+    secrets.registryPassword && 'registry login',
+  ].flatMap((name) => name || [])
+}

@@ -1,0 +1,111 @@
+/** The rows and the summary of a connection test. */
+import type { ConnectionSecurity, TestStep } from '#contract/connections'
+import { formatInteger, plural } from '../../lib/format-number.ts'
+
+type StepName = TestStep['step']
+
+/** A finished step, or a step without a result. */
+export type TestRow =
+  | TestStep
+  | { readonly step: StepName; readonly outcome: 'running' | 'waiting' | 'skipped'; readonly detail: string }
+
+export interface TestPlan {
+  readonly protocol: ConnectionSecurity['protocol']
+  readonly hasRegistry: boolean
+  readonly isRunning: boolean
+}
+
+/** In the order of the test. */
+export const STEP_LABELS: ReadonlyMap<StepName, string> = new Map([
+  ['resolve', 'DNS'],
+  ['connect', 'TCP'],
+  ['tls', 'TLS'],
+  ['sasl', 'SASL'],
+  ['apiVersions', 'API versions'],
+  ['metadata', 'Metadata'],
+  ['advertised', 'Brokers'],
+  ['permissions', 'Permissions'],
+  ['clock', 'Clock'],
+  ['registry', 'Registry'],
+])
+
+/**
+ * Returns at least one row for each step from the start, so that rows do not move during the test. Each broker has a row.
+ * Further bootstrap servers have a row only where they have a problem.
+ */
+export function rowsOf(steps: readonly TestStep[], plan: TestPlan): readonly TestRow[] {
+  const names = [...STEP_LABELS.keys()]
+  const lastIndex = Math.max(-1, ...steps.map(({ step }) => names.indexOf(step)))
+  const running = names.find((name, index) => index > lastIndex && unusedReason(name, plan) === null)
+  return names.flatMap((name, index): readonly TestRow[] => {
+    const results = steps.filter(({ step }) => step === name)
+    const firstSuccess = results.find(({ outcome }) => outcome === 'ok')
+    if (results.length > 0)
+      return results.filter((step) => name === 'advertised' || step.outcome !== 'ok' || step === firstSuccess)
+    const reason = unusedReason(name, plan)
+    if (reason !== null || !plan.isRunning || index < lastIndex)
+      return [{ step: name, outcome: 'skipped', detail: reason ?? 'Not tested' }]
+    return [{ step: name, outcome: name === running ? 'running' : 'waiting', detail: '' }]
+  })
+}
+
+function unusedReason(step: StepName, { protocol, hasRegistry }: TestPlan): string | null {
+  if (step === 'tls' && !protocol.endsWith('SSL')) return 'Not used'
+  if (step === 'sasl' && !protocol.startsWith('SASL')) return 'Not used'
+  return step === 'registry' && !hasRegistry ? 'Not set' : null
+}
+
+export interface TestSummary {
+  readonly tone: 'good' | 'notice' | 'bad'
+  readonly text: string
+  /** What the result means for the user. */
+  readonly effect: string
+}
+
+const FAILURES: Readonly<Partial<Record<StepName, string>>> = {
+  tls: 'The port is open, but TLS failed',
+  sasl: 'The port is open, but the login failed',
+  apiVersions: 'The port is open, but the first request failed',
+}
+
+export function summaryOf(steps: readonly TestStep[]): TestSummary {
+  const failedSteps = steps.filter(({ outcome }) => outcome === 'failed')
+  if (!steps.some(({ step, outcome }) => step === 'metadata' && outcome !== 'failed')) {
+    const reason = failedSteps.map(({ step }) => FAILURES[step]).find(Boolean)
+    return {
+      tone: 'bad',
+      text: reason ?? 'The cluster is not reachable from this machine',
+      effect: 'Change the setting and test again. You can also save the connection as it is.',
+    }
+  }
+  const brokers = failedSteps.flatMap(({ broker }) => broker ?? [])
+  const [first] = brokers
+  if (first !== undefined) {
+    const leaderCount = brokers.reduce((sum, broker) => sum + broker.leaderCount, 0)
+    const isOne = brokers.length === 1
+    const share = `${isOne ? 'It leads' : 'They lead'} ${formatInteger(leaderCount)} of ${plural(first.partitionCount, 'partition')}.`
+    return {
+      tone: 'bad',
+      text: `Connected, but ${isOne ? `broker ${first.id}` : `${brokers.length} brokers`} cannot be reached`,
+      effect:
+        leaderCount === 0
+          ? `You cannot use new partitions on ${isOne ? 'it' : 'them'} from here.`
+          : `${share} You cannot read or write them from here.`,
+    }
+  }
+  if (failedSteps.length > 0)
+    return {
+      tone: 'notice',
+      text: `Connected, but ${plural(failedSteps.length, 'step')} failed`,
+      effect: 'The connection works with the parts that Loupe can reach.',
+    }
+  const warningCount = steps.filter(({ outcome }) => outcome === 'warning').length
+  return {
+    tone: 'good',
+    text: 'The cluster is reachable from this machine',
+    effect:
+      warningCount === 0
+        ? 'All steps passed.'
+        : `The connection works, with ${plural(warningCount, 'warning')}.`,
+  }
+}
