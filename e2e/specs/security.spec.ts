@@ -64,6 +64,8 @@ test('secures the local cluster, keeps its records, and masks them', { tag: '@el
   await expect(row).toContainText('DE0212')
   await goTo(page, 'Schemas')
   await expect(page.getByRole('main')).toContainText('payments-value')
+  await goToAddress(page, '/c/local/metrics?view=mbeans') // the metrics ports require the password
+  await expect(page.getByRole('treeitem', { name: 'kafka.server' })).toBeVisible()
 })
 
 test('connects kcat with the copied commands', async ({ loupe: { page } }) => {
@@ -106,6 +108,13 @@ test('imports ACLs, and shows them in the matrix and on the page of a topic', as
   )
   await expectAccessible(page)
   await saveScreenshot(page, 'security-matrix')
+  await button(page, 'User:checkout on clicks: nothing').click()
+  await expect(page.getByRole('complementary', { name: 'How it is decided' })).toContainText(
+    /No ACL allows it on any group.*--add --allow-principal User:checkout/,
+  )
+  await button(page, 'Allow this…').click()
+  await confirm(page, 'Add ACL')
+  await expect(page.getByText('An ACL allows Read on topic clicks')).toBeVisible()
   await goToAddress(page, '/c/local/topics/accounts?tab=access')
   await expect(page.getByRole('row', { name: /User:deploy/ })).toContainText('from 10.0.0.4')
   await saveScreenshot(page, 'security-access')
@@ -148,6 +157,9 @@ test('stages a user', async ({ loupe: { page } }) => {
   await expect(page.getByRole('grid', { name: 'Users' })).toContainText('billing')
   await saveScreenshot(page, 'security-users')
   await button(page, 'Done').click()
+  await button(page, 'Actions for billing').click()
+  await expect(page.getByRole('menuitem', { name: 'Change password…' })).toBeVisible()
+  await page.keyboard.press('Escape')
 })
 
 test('imports a connection, duplicates it and exports both', async ({ loupe: { page, dataDirectory } }) => {

@@ -24,6 +24,8 @@ import { DecisionSteps } from './decision-steps.tsx'
 import { DeleteDialog } from './delete-dialog.tsx'
 import { AclMatrix } from './matrix/acl-matrix.tsx'
 import { EMPTY_QUESTION, questionOf, toQuestion } from './question.ts'
+import { reversalOf } from './reversal.ts'
+import { ReversalButton } from './reversal-button.tsx'
 import { SelectionActions } from './selection-actions.tsx'
 
 const ASK_DELAY_MS = 200
@@ -58,7 +60,7 @@ export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListP
   const all = useMemo(() => toAclRows(acls ?? NO_ACLS), [acls])
   const rows = useMemo(() => matchingAclRows(all, filter), [all, filter])
   const selectedAcls = rows.filter(({ key }) => selected.has(key)).flatMap((row) => row.acls)
-  const denyAcl = result?.answer.decidedBy === 'deny' ? result.answer.denying : null
+  const reversal = result === undefined ? null : reversalOf(result.question, result.answer)
 
   return (
     <>
@@ -69,11 +71,7 @@ export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListP
         result={result}
         problem={question !== null && ask.isError ? errorMessage(ask.error) : null}
       >
-        {denyAcl !== null && (
-          <Button isSmall disabledReason={readOnlyReason} onClick={() => setDeleted([denyAcl])}>
-            Delete this ACL…
-          </Button>
-        )}
+        <ReversalButton reversal={reversal} />
       </AskBar>
       <div className="acl-panes">
         {isMatrix && listing !== undefined && listing.acls.length > 0 ? (
@@ -140,7 +138,7 @@ export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListP
             />
           </div>
         )}
-        {result !== undefined && <DecisionSteps {...result} />}
+        {result !== undefined && <DecisionSteps {...result} acls={acls ?? NO_ACLS} reversal={reversal} />}
       </div>
       {updatedAtMs > 0 && <Scope shown={isMatrix ? all : rows} all={all} updatedAtMs={updatedAtMs} />}
       {deleted.length > 0 && (

@@ -1,9 +1,24 @@
-import type { AccessAnswer, AccessQuestion } from '#contract/acls'
-import { stepsOf } from './question.ts'
+import { type AccessAnswer, type AccessQuestion, type Acl, aclCommand } from '#contract/acls'
+import { securityFolderOf } from '#contract/connections'
+import { commandConfigOf, shellCommand } from '#contract/shell-command'
+import { useConnection } from '../../domain/connection-context.tsx'
+import { StateDot } from '../../ui/badge.tsx'
+import { CopyButton } from '../../ui/copy-button.tsx'
+import { readableGroups, stepsOf } from './question.ts'
+import type { Reversal } from './reversal.ts'
+
+const MAX_LISTED_GROUPS = 3
+
+interface DecisionStepsProps {
+  readonly question: AccessQuestion
+  readonly answer: AccessAnswer
+  readonly acls: readonly Acl[]
+  readonly reversal: Reversal | null
+}
 
 /** Shows the steps of a decision and marks the deciding step. */
-export function DecisionSteps(props: { readonly question: AccessQuestion; readonly answer: AccessAnswer }) {
-  const { question, answer } = props
+export function DecisionSteps({ question, answer, acls, reversal }: DecisionStepsProps) {
+  const isConsumer = question.resourceType === 'TOPIC' && question.operation === 'READ' && !answer.isSuperUser
   return (
     <aside className="acl-decision" aria-label="How it is decided">
       <h2>How it is decided</h2>
@@ -21,6 +36,50 @@ export function DecisionSteps(props: { readonly question: AccessQuestion; readon
           )
         })}
       </ol>
+      {isConsumer && (
+        <ConsumerNeeds groups={readableGroups(acls, question)} isOpen={answer.allowsWithoutAcl === true} />
+      )}
+      {reversal !== null && <Command {...reversal} />}
     </aside>
+  )
+}
+
+/** `isOpen` is true if everybody may use groups without ACLs. */
+function ConsumerNeeds({ groups, isOpen }: { readonly groups: readonly string[]; readonly isOpen: boolean }) {
+  const names = isOpen ? [...groups, 'groups without ACLs'] : groups
+  const more = names.length > MAX_LISTED_GROUPS ? ` and ${names.length - MAX_LISTED_GROUPS} more` : ''
+  return (
+    <>
+      <h2>A consumer also needs Read on its group</h2>
+      {names.length === 0 ? (
+        <StateDot tone="notice" label="No ACL allows it on any group" />
+      ) : (
+        <StateDot tone="good" label={`Allowed on ${names.slice(0, MAX_LISTED_GROUPS).join(', ')}${more}`} />
+      )}
+    </>
+  )
+}
+
+function Command({ type, acl }: Reversal) {
+  const { profile } = useConnection()
+  const isCreation = type === 'createAcl'
+  const [tool = '', ...options] = aclCommand(isCreation ? '--add' : '--remove', acl)
+  const access = [
+    '--bootstrap-server',
+    profile?.bootstrapServers ?? '',
+    ...commandConfigOf(securityFolderOf(profile)),
+  ]
+  return (
+    <>
+      <h2>
+        {isCreation ? 'Command that allows it' : 'Command that deletes the ACL'}
+        <CopyButton isSmall text={shellCommand([tool, ...access, ...options])} what="command" />
+      </h2>
+      <p className="acl-command mono">
+        {[tool, '…', ...options].map((word, index) => (
+          <span key={index}>{word === '…' ? word : shellCommand([word])} </span>
+        ))}
+      </p>
+    </>
   )
 }

@@ -1,6 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { AccessAnswer, Acl } from '#contract/acls'
-import { EMPTY_QUESTION, questionOf, reasonOf, stepsOf, toQuestion } from './question.ts'
+import { EMPTY_QUESTION, questionOf, readableGroups, reasonOf, stepsOf, toQuestion } from './question.ts'
+import { reversalOf } from './reversal.ts'
 
 const acl: Acl = {
   principal: 'User:billing',
@@ -48,10 +49,32 @@ it('explains the decision, and says what the cluster does not report', () => {
   }
   const question = { ...EMPTY_QUESTION, principal: 'User:billing' }
   expect(reasonOf(question, answer)).toBe('An ACL denies Read on topics orders*, from any host.')
+  expect(reasonOf(question, { ...answer, denying: { ...acl, principal: 'User:*' } })).toMatch(
+    /^An ACL for all users denies/,
+  )
   expect(stepsOf(question, answer).map(({ text }) => text)).toEqual([
     'The cluster does not report them. They may do everything.',
     'Read on topics orders*, from any host.',
     'None applies.',
     'Denied, because the resource has ACLs.',
   ])
+  expect(reversalOf(question, answer)).toEqual({ type: 'deleteAcl', acl })
+  expect(reversalOf(question, { ...answer, decidedBy: 'super-user' })).toBeNull()
+  expect(reversalOf(question, { ...answer, decidedBy: 'default', denying: null })).toEqual({
+    type: 'createAcl',
+    acl: { ...question, permission: 'ALLOW', pattern: 'LITERAL' },
+  })
+})
+
+it('lists the groups that a consumer may use', () => {
+  const allow: Acl = { ...acl, resourceType: 'GROUP', permission: 'ALLOW' }
+  const acls: Acl[] = [
+    allow,
+    { ...allow, resourceName: 'other-user', principal: 'User:web' },
+    { ...allow, resourceName: 'other-host', host: '10.0.0.5' },
+    { ...allow, resourceName: 'denied', operation: 'ALL' },
+    { ...allow, resourceName: 'den', permission: 'DENY' },
+  ]
+  const question = { ...EMPTY_QUESTION, principal: 'User:billing', host: '10.0.0.4' }
+  expect(readableGroups(acls, question)).toEqual(['groups orders*'])
 })

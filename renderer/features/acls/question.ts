@@ -7,7 +7,9 @@ import {
   aclText,
   CLUSTER_RESOURCE,
   resourceNoun,
+  resourceText,
 } from '#contract/acls'
+import { ALL_USERS, overrides } from './matrix/findings.ts'
 import { operationFor, toPrincipal } from './operations.ts'
 
 /** The values of the form fields. An empty host means any host. */
@@ -49,15 +51,41 @@ export function reasonOf({ principal, resourceType }: AccessQuestion, answer: Ac
     case 'super-user':
       return `${principal} is a super user and may do everything.`
     case 'deny':
-      return answer.denying === null ? '' : `An ACL denies ${aclText(answer.denying)}.`
+      return answer.denying === null
+        ? ''
+        : `An ACL${audienceOf(answer.denying)} denies ${aclText(answer.denying)}.`
     case 'allow':
-      return answer.allowing === null ? '' : `An ACL allows ${aclText(answer.allowing)}.`
+      return answer.allowing === null
+        ? ''
+        : `An ACL${audienceOf(answer.allowing)} allows ${aclText(answer.allowing)}.`
     case 'default':
       if (answer.isAllowed) return `This ${noun} has no ACLs, and everybody may use resources without ACLs.`
       return answer.hasAcls
         ? `The ACLs of this ${noun} do not allow it.`
         : `No ACL applies to this ${noun}, so only super users may use it.`
   }
+}
+
+function audienceOf({ principal }: Acl): string {
+  return principal === ALL_USERS ? ' for all users' : ''
+}
+
+/** Returns the groups on which an ACL allows Read for this principal and host, for example `groups billing*`. */
+export function readableGroups(acls: readonly Acl[], { principal, host }: AccessQuestion): readonly string[] {
+  const applicable = acls
+    .filter(
+      (acl) =>
+        acl.resourceType === 'GROUP' &&
+        ['READ', 'ALL'].includes(acl.operation) &&
+        [principal, ALL_USERS].includes(acl.principal) &&
+        [host, ANY_NAME].includes(acl.host),
+    )
+    .map((acl): Acl => ({ ...acl, principal, host, operation: 'READ' }))
+  const denyAcls = applicable.filter(({ permission }) => permission === 'DENY')
+  const allowAcls = applicable.filter(
+    (acl) => acl.permission === 'ALLOW' && !denyAcls.some((deny) => overrides(deny, acl)),
+  )
+  return [...new Set(allowAcls.map(resourceText))]
 }
 
 export interface DecisionStep {

@@ -15,6 +15,8 @@ import { routes } from '../../navigation/routes.ts'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { DataTable } from '../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../ui/empty-state.tsx'
+import type { MenuEntry } from '../../ui/menu.tsx'
+import { menuColumn } from './menu-column.tsx'
 import { PasswordDialog } from './password-dialog.tsx'
 
 interface UserRow extends ScramUser {
@@ -78,6 +80,22 @@ export function UserList({ acls, isAdding, onAdded }: UserListProps) {
   if (users.data === undefined && users.isError)
     return <Failure what="Users" error={users.error} onRetry={() => void users.refetch()} />
   if (users.data === null) return <WithoutPermission what="users" />
+  const menuOf = (user: ScramUser): readonly MenuEntry[] => [
+    {
+      id: 'password',
+      label: 'Change password…',
+      disabledReason: readOnlyReason,
+      onSelect: () => setChanged(user),
+    },
+    'divider',
+    {
+      id: 'delete',
+      label: 'Delete…',
+      isDanger: true,
+      disabledReason: readOnlyReason,
+      onSelect: () => setDeleted(user.name),
+    },
+  ]
   return (
     <>
       <DataTable
@@ -87,7 +105,7 @@ export function UserList({ acls, isAdding, onAdded }: UserListProps) {
           aclCount: acls?.filter(({ principal }) => principal === `User:${user.name}`).length,
         }))}
         rowKey={({ name }) => name}
-        columns={columns}
+        columns={[...columns, menuColumn(({ name }) => name, menuOf)]}
         storageKey="users"
         defaultSort={{ columnId: 'name', isDescending: false }}
         isLoading={users.isPending}
@@ -97,22 +115,7 @@ export function UserList({ acls, isAdding, onAdded }: UserListProps) {
             stored in the cluster.
           </EmptyState>
         }
-        rowMenu={(user) => [
-          {
-            id: 'password',
-            label: 'Change password…',
-            disabledReason: readOnlyReason,
-            onSelect: () => setChanged(user),
-          },
-          'divider',
-          {
-            id: 'delete',
-            label: 'Delete…',
-            isDanger: true,
-            disabledReason: readOnlyReason,
-            onSelect: () => setDeleted(user.name),
-          },
-        ]}
+        rowMenu={menuOf}
       />
       {changed !== null && (
         <PasswordDialog user={changed} users={users.data ?? []} onClose={() => setChanged(null)} />

@@ -14,7 +14,7 @@ interface ExistingNames {
   readonly users: readonly string[] | undefined
 }
 
-const ALL_USERS = 'User:*'
+export const ALL_USERS = 'User:*'
 const MODIFYING_OPERATIONS: ReadonlySet<Acl['operation']> = new Set([
   'ALL',
   'WRITE',
@@ -125,7 +125,7 @@ function matches(acl: Acl, name: string): boolean {
 }
 
 /** Returns true if `deny` cancels all of `allow`. A narrower Deny is assumed to be intentional. */
-function overrides(deny: Acl, allow: Acl): boolean {
+export function overrides(deny: Acl, allow: Acl): boolean {
   return (
     (deny.principal === allow.principal || deny.principal === ALL_USERS) &&
     deny.resourceType === allow.resourceType &&

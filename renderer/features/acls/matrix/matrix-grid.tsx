@@ -32,6 +32,7 @@ export function MatrixGrid({ question: { names, resourceType }, rows, draft, onA
   const [focused, setFocused] = useState({ row: 0, column: 0 })
   const letters = OPERATIONS_WITH_LETTER.filter((operation) => OPERATIONS[resourceType].includes(operation))
   const users = rows.filter(({ isSuperUser }) => !isSuperUser)
+  const askedName = draft.resourceType === resourceType ? draft.resourceName : null
   const isTabStop = (row: number, column: number) =>
     row === Math.min(focused.row, users.length - 1) && column === Math.min(focused.column, names.length - 1)
   const move = (event: KeyboardEvent<HTMLElement>) => {
@@ -49,7 +50,13 @@ export function MatrixGrid({ question: { names, resourceType }, rows, draft, onA
             <tr>
               <th scope="col">Principal</th>
               {names.map((name) => (
-                <th key={name} scope="col" className="mono truncate" title={name}>
+                <th
+                  key={name}
+                  scope="col"
+                  className="mono truncate"
+                  title={name}
+                  data-asked={name === askedName}
+                >
                   {name}
                 </th>
               ))}
@@ -67,15 +74,11 @@ export function MatrixGrid({ question: { names, resourceType }, rows, draft, onA
                     (grants.find(({ isAllowed }) => !isAllowed) ?? grants[0])?.operation ??
                     OPERATIONS[resourceType][0]
                   return (
-                    <td key={resourceName}>
+                    <td key={resourceName} data-asked={resourceName === askedName}>
                       <button
                         type="button"
                         tabIndex={isTabStop(row, column) ? 0 : -1}
-                        aria-pressed={
-                          draft.principal === principal &&
-                          draft.resourceType === resourceType &&
-                          draft.resourceName === resourceName
-                        }
+                        aria-pressed={draft.principal === principal && resourceName === askedName}
                         onFocus={() => setFocused({ row, column })}
                         onKeyDown={move}
                         onClick={() => onAsk({ ...draft, principal, resourceType, resourceName, operation })}

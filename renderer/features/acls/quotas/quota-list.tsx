@@ -12,7 +12,9 @@ import { usePageState } from '../../../navigation/page-state.ts'
 import type { Column } from '../../../ui/data-table/columns.ts'
 import { DataTable } from '../../../ui/data-table/data-table.tsx'
 import { EmptyState } from '../../../ui/empty-state.tsx'
+import type { MenuEntry } from '../../../ui/menu.tsx'
 import { SuggestField } from '../../../ui/suggest-field.tsx'
+import { menuColumn } from '../menu-column.tsx'
 import { QuotaDialog } from './quota-dialog.tsx'
 import { appliesTo, formatQuota, QUOTA_TEXTS, type QuotaResolver, quotaResolver } from './quota-values.ts'
 
@@ -35,6 +37,11 @@ export function QuotaList({
   const { readOnlyReason: disabledReason } = useGuardedAction()
   if (list.data === undefined && list.isError)
     return <Failure what="Quotas" error={list.error} onRetry={() => void list.refetch()} />
+  const menuOf = (row: EntityQuotas): readonly MenuEntry[] => [
+    { id: 'edit', label: 'Edit…', disabledReason, onSelect: () => setEdited(row.entity) },
+    'divider',
+    { id: 'remove', label: 'Remove…', isDanger: true, disabledReason, onSelect: () => setRemoved(row) },
+  ]
   return (
     <>
       {quotas.length > 0 && <ClientLimits quotas={quotas} resolve={resolve} />}
@@ -42,7 +49,7 @@ export function QuotaList({
         label="Quotas"
         rows={quotas}
         rowKey={({ entity }) => entityKey(entity)}
-        columns={columns}
+        columns={[...columns, menuColumn(({ entity }) => entityText(entity), menuOf)]}
         storageKey="quotas"
         defaultSort={{ columnId: 'entity', isDescending: false }}
         isLoading={list.isPending}
@@ -52,11 +59,7 @@ export function QuotaList({
           </EmptyState>
         }
         onOpen={({ entity }) => setEdited(entity)}
-        rowMenu={(row) => [
-          { id: 'edit', label: 'Edit…', disabledReason, onSelect: () => setEdited(row.entity) },
-          'divider',
-          { id: 'remove', label: 'Remove…', isDanger: true, disabledReason, onSelect: () => setRemoved(row) },
-        ]}
+        rowMenu={menuOf}
       />
       {edited !== null && <QuotaDialog quotas={quotas} edited={edited} onClose={() => setEdited(null)} />}
       {isAdding && <QuotaDialog quotas={quotas} edited={null} onClose={onAdded} />}
