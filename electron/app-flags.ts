@@ -6,12 +6,12 @@ export interface AppFlags {
   /** Port of the HTTP host; 0 selects a free port. */
   readonly port: number
   readonly dataDirectory: string
-  /** Undefined to use the value of the settings. */
+  /** If undefined, the broker count from the app's settings is used. */
   readonly brokerCount: number | undefined
   readonly isDemoAllowed: boolean
   /** Opens neither a window nor a browser. */
   readonly isHeadless: boolean
-  /** The reason why there is no window. The UI shows this text. */
+  /** Why the app runs in a browser instead of an Electron window. The UI shows this text. */
   readonly notice: string | null
   readonly isHelp: boolean
   readonly isVersion: boolean
@@ -22,7 +22,7 @@ export const APP_HELP = `npm start -- [options]
   --headless       open neither a window nor a browser; serve the app on 127.0.0.1 and print its address
   --port PORT      port of that address (default: a free port)
   --data-dir DIR   directory for settings, connections and the local cluster
-  --brokers N      brokers of the local cluster, 1 to 9 (default: the value of the settings, initially 3)
+  --brokers N      brokers of the local cluster, 1 to 9 (default: as in the settings, initially 3)
   --no-demo        no demo data
   --version        print the version and exit
   --help           print this help and exit
@@ -40,8 +40,8 @@ const FLAGS = {
 } as const
 
 /**
- * Loupe's flags on Electron's command line. Everything after `--` belongs to Loupe. The packaged app can also be
- * started without `--`. Unknown flags then belong to Electron or Chromium.
+ * Extracts Loupe's flags from Electron's command line. Everything after `--` belongs to Loupe. The packaged app can
+ * also be started without `--`. Unknown flags then belong to Electron or Chromium.
  */
 export function ownArguments(argv: readonly string[], isPackaged: boolean): readonly string[] {
   const separator = argv.indexOf('--')

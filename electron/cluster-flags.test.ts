@@ -9,7 +9,7 @@ function settingsOf(...argv: string[]): ClusterSettings {
 }
 
 describe('the flags of the cluster command', () => {
-  it('use the documented defaults, and keep the controllers of an existing data directory', () => {
+  it('use the documented defaults, and leave the controller options unset so that an existing cluster keeps its own', () => {
     expect(settingsOf()).toMatchObject({ brokers: 3, port: 9_092, racks: [], controlPort: null })
     expect(settingsOf()).toMatchObject({ controllers: undefined, combined: undefined })
     expect(settingsOf('--combined', '--controllers', '3')).toMatchObject({ controllers: 3, combined: true })

@@ -25,7 +25,7 @@ export const CLUSTER_HELP = `npm run cluster -- [options]
 
   --brokers N       brokers, 1 to 9 (3)
   --controllers N   voters of the metadata quorum, 1 to 5 (1); 3 tolerate one failure, 5 tolerate two
-  --combined        the first brokers are also the controllers. If you omit --combined and --controllers, an existing
+  --combined        the lowest broker ids are also controllers. If you omit --combined and --controllers, an existing
                     data directory keeps its controllers
   --port PORT       port of broker 1; the others use the ports above it; 0 picks free ports (9092)
   --data-dir DIR    data directory, with the cluster in its folder "cluster" (default: the data directory of the app)
@@ -33,7 +33,7 @@ export const CLUSTER_HELP = `npm run cluster -- [options]
   --profile NAME    kafka: Kafka's default timeouts; fast: a failed broker’s partitions have new leaders in about two seconds (kafka)
   --isolation HOW   thread: all nodes in one process; process: one process for each node (thread)
   --log-dirs N      log directories of each broker, 1 to 8 (1)
-  --racks A,B,C     racks, assigned to the brokers in turn
+  --racks A,B,C     racks, assigned to the brokers round-robin
   --otlp URL        push the metrics of each node to this OTLP/HTTP address
   --kafka-version V advertise the API versions and features of this Kafka release, 2.8 to 4.3 (4.3)
   --security HOW    ssl, sasl_plaintext or sasl_ssl: clients need a certificate or a password; the JSON line contains
@@ -59,9 +59,9 @@ The cluster runs until SIGINT or SIGTERM and then stops cleanly.
 /** The parsed flags of `npm run cluster`. */
 export interface ClusterSettings {
   readonly brokers: number
-  /** Undefined to use the value in the data directory. */
+  /** If undefined, an existing cluster keeps its setting. */
   readonly controllers: number | undefined
-  /** Undefined to use the value in the data directory. */
+  /** If undefined, an existing cluster keeps its setting. */
   readonly combined: true | undefined
   readonly port: number
   /** Null for a temporary directory. */
@@ -83,7 +83,7 @@ export interface ClusterSettings {
   readonly verbose: boolean
 }
 
-/** Returns `help` or `version` if the caller must print only this text. @throws UsageError. */
+/** Returns `'help'` or `'version'` if the command should only print the help or the version. @throws UsageError. */
 export function parseClusterFlags(argv: readonly string[]): ClusterSettings | 'help' | 'version' {
   const values = parseOptions(argv, {
     brokers: { type: 'string', default: '3' },
@@ -208,7 +208,7 @@ function configsOption(pairs: readonly string[]): Readonly<Record<string, string
   return configs
 }
 
-/** Advice against an even number of controllers; null for an odd number. */
+/** Returns a hint that an even number of controllers adds no fault tolerance; null for an odd number. */
 export function quorumAdvice(controllerCount: number): string | null {
   if (controllerCount % 2 === 1) return null
   const toleratedCount = controllerCount / 2 - 1
@@ -231,7 +231,7 @@ function racksOption(text: string | undefined): readonly string[] {
   return racks
 }
 
-/** Null without a control port. @throws UsageError for the port of a broker. */
+/** Null without a control port. @throws UsageError if a broker uses this port. */
 function controlPortOption(
   text: string | undefined,
   brokers: { readonly port: number; readonly brokers: number },

@@ -55,13 +55,13 @@ import { WorkspaceStore } from './store/workspace-store.ts'
 import { openSqlPort } from './terminal/sql-port.ts'
 import { type RunTerminalQuery, runTerminalQuery } from './terminal/terminal-query.ts'
 
-/** Port of the local cluster's first broker at its first start. If it is in use, higher ports are tried. */
+/** The default port of the local cluster's first broker. If it is in use, higher ports are tried. */
 const LOCAL_CLUSTER_PORT = 9_092
 
 export interface AppOptions {
   readonly platform: Platform
   readonly logger: Logger
-  /** Number of brokers for this run. Default: the value of the settings. */
+  /** Number of brokers for this run. By default, the app's settings decide. */
   readonly brokerCount?: number | undefined
   /** False disables the demo data for this run. */
   readonly isDemoAllowed: boolean
@@ -73,9 +73,11 @@ export interface AppOptions {
 export interface App {
   readonly services: AppServices
   readonly runTerminalQuery: RunTerminalQuery
-  /** Accepts the queries of `npm run sql`. The app also works if this fails. */
+  /** Opens the local endpoint for `npm run sql`. A failure is only logged. */
   serveTerminal(): Promise<void>
-  /** Starts the local cluster if the settings request it. If the start fails, the UI shows the error. */
+  /**
+   * Starts the local cluster if automatic start is enabled in the settings. If the start fails, the UI shows the error.
+   */
   startLocalCluster(): Promise<void>
   dispose(): Promise<void>
 }
@@ -271,6 +273,6 @@ function readChangelog(): string {
   try {
     return fs.readFileSync(path.join(APP_ROOT, 'CHANGELOG.md'), 'utf8')
   } catch {
-    return '' // the file is missing, so the UI shows no changes
+    return '' // the file is missing, so the UI shows an empty changelog
   }
 }

@@ -65,7 +65,7 @@ function routesFor(cluster: ControlledCluster): HttpRoute[] {
     path,
     query,
     handle: async (request) => {
-      const details = await toConflict(() => act(request))
+      const details = await withConflictStatus(() => act(request))
       return jsonReply({ ...details, ...statusOf(cluster) })
     },
   })
@@ -83,13 +83,13 @@ function routesFor(cluster: ControlledCluster): HttpRoute[] {
     onNode('thaw', (nodeId) => unfreeze(cluster, nodeId)),
     onNode('slow-disk', (nodeId, { query }) => cluster.slowDisk(nodeId, latencyFrom(query)), ['ms']),
     onNode('keep', (nodeId) => cancelRemoval(cluster, nodeId)),
-    route('POST', '/partitions', ({ query }) => cluster.cutOff(groupsFrom(cluster, query)), ['nodes']),
+    route('POST', '/partitions', ({ query }) => cluster.cutOff(nodeSetsFrom(cluster, query)), ['nodes']),
     route('DELETE', '/partitions', () => cluster.cutOff([])),
   ]
 }
 
 /** Responds with status 409 if the supervisor rejects the action. */
-async function toConflict<T>(act: () => Promise<T> | T): Promise<T> {
+async function withConflictStatus<T>(act: () => Promise<T> | T): Promise<T> {
   try {
     return await act()
   } catch (error) {
@@ -156,7 +156,7 @@ function stateOf(cluster: ControlledCluster, nodeId: number): string {
  * `?nodes=1,2` disconnects these nodes from all others. Several `nodes` parameters disconnect the groups from each
  * other.
  */
-function groupsFrom(cluster: ControlledCluster, query: URLSearchParams): number[][] {
+function nodeSetsFrom(cluster: ControlledCluster, query: URLSearchParams): number[][] {
   const groups = query.getAll('nodes').map((text) => {
     if (!/^\d{1,9}(,\d{1,9})*$/.test(text)) {
       throw new HttpError(400, `nodes must be a list of ids such as 1,2, not "${text}".`)

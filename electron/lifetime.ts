@@ -1,6 +1,8 @@
 /** Detects when a command must stop: after a signal, or when its parent process has ended. */
 
-/** Calls `stop` for each signal. There may be several calls, because a terminal and npm both send a signal. */
+/**
+ * Calls `stop` for each signal. It can be called twice for one Ctrl-C, because both the terminal and npm send a signal.
+ */
 export function onStopRequest(stop: () => void): void {
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP'] as const) process.on(signal, stop)
   onParentExit(stop)

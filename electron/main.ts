@@ -92,7 +92,7 @@ function start(flags: AppFlags): void {
 /**
  * Locks the data directory. If another window of the app uses the directory, moves that window to the front and
  * returns null.
- * @throws DataDirectoryError if the directory cannot be locked, for example because the app uses it without a window.
+ * @throws DataDirectoryError if the directory cannot be locked, for example because a headless instance holds the lock.
  */
 function claimOrFocus(dataDirectory: string): (() => void) | null {
   let release: () => void

@@ -14,12 +14,9 @@ describe('the port of the first broker', () => {
     ['65534', 3, '--port takes a whole number from 0 to 65533 with 3 brokers, not "65534".'],
     ['65528', 9, '--port takes a whole number from 0 to 65527 with 9 brokers, not "65528".'],
     ['', 2, '--port takes a whole number from 0 to 65534 with 2 brokers, not "".'],
-  ])(
-    'rejects %j for %i brokers with the highest possible port in the message',
-    (text, brokerCount, message) => {
-      expect(() => firstPortOption(text, brokerCount)).toThrow(new UsageError(message))
-    },
-  )
+  ])('rejects %j for %i brokers, and names the highest allowed port', (text, brokerCount, message) => {
+    expect(() => firstPortOption(text, brokerCount)).toThrow(new UsageError(message))
+  })
 })
 
 describe('an invalid command line', () => {

@@ -6,7 +6,10 @@ import { asSentence } from './services/sentence.ts'
 /** Exit code for an invalid command line. */
 export const USAGE_EXIT_CODE = 2
 
-/** Exit code of the app in Electron if it cannot start and has printed the reason. `npm start` then exits with 1. */
+/**
+ * Tells `npm start` that Electron works, but the app could not start and has printed the reason. `npm start` then exits
+ * with 1.
+ */
 export const START_FAILED_EXIT_CODE = 3
 
 /** An invalid command line. The message names the option. */

@@ -60,7 +60,7 @@ afterAll(async () => {
 })
 
 describe('a cluster with a broker that is down', () => {
-  it('returns the broker with the group list, because its groups may be missing', async () => {
+  it('reports the broker as unreachable in the group list, because its groups might be missing', async () => {
     const groups = createGroupsService(connections, clock)
     await expect(groups.list({ connectionId }, context())).resolves.toMatchObject({
       unreachable: [KILLED_ID],

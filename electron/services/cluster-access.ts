@@ -24,14 +24,14 @@ export interface GuardedChange {
   readonly confirmation?: string | undefined
 }
 
-/** The addresses of a cluster. Another thread can connect with them. */
+/** Everything that a worker thread needs to connect to a cluster. */
 export interface ClusterAddress {
   readonly bootstrapServers: readonly string[]
-  /** TLS, SASL and proxy of the connection; null without them. */
+  /** The TLS, SASL and proxy settings; null if the connection uses none. */
   readonly access: ClientAccess | null
   /** Null without a registry. */
   readonly schemaRegistry: HttpEndpoint | null
-  /** The result of `securityFolderOf`, for the commands that the app shows. */
+  /** The folder in which displayed CLI commands expect certificates and client properties (see `securityFolderOf`). */
   readonly securityFolder?: string | undefined
   /** Present while masking is on. Apply it with `Masker` to every record that is shown or exported. */
   readonly masking?: MaskingRules | undefined
@@ -71,12 +71,15 @@ export interface ClusterAccess {
   readonly record: RecordActivity
 }
 
-/** A change for the activity log. The command has the tool and its arguments without the bootstrap servers. */
+/**
+ * A change that is written to the activity log. `command` is the CLI tool and its arguments, without
+ * `--bootstrap-server`.
+ */
 export interface LoggedChange<T> extends GuardedChange {
   readonly log: {
     readonly action: string
     readonly command: readonly string[] | null
-    /** Describes the result. The description has an error if a part of the change failed. */
+    /** Describes the result for the log. Sets `error` if part of the change failed. */
     readonly outcome: (result: T) => { readonly after: string | null; readonly error?: string | null }
   }
 }
@@ -173,7 +176,7 @@ export async function asAppErrors<T>(activity: string, task: () => Promise<T>): 
   }
 }
 
-/** Returns the message for the error of one row. */
+/** Formats an error that affects only one item of a result, such as one partition. */
 export function rowError(error: KafkaError | null): string | null {
   return error === null ? null : `${asSentence(describeError(error))} (${error.errorName})`
 }

@@ -5,7 +5,10 @@ import type { SchemaCodec } from '#broker/serde/schema-codec'
 import { InvalidSchemaError } from '#broker/serde/schema-source'
 import type { ProtoSchema } from '#contract/proto-schema'
 
-/** A scan passes the same object for all records, so it parses the files once. A string value is a parse error. */
+/**
+ * Caches codecs by `ProtoSchema` instance, so that a scan parses its `.proto` files once. A string is a cached parse
+ * error.
+ */
 const codecs = new WeakMap<ProtoSchema, SchemaCodec | string>()
 
 /** Decodes a payload with the `.proto` files of the user. Returns the reason if the files or the bytes are invalid. */

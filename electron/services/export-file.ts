@@ -4,7 +4,7 @@ import path from 'node:path'
 import { AppError } from '#contract/errors'
 
 /**
- * Returns a path with the time in its name. An empty folder is the folder for downloads.
+ * Returns the path of an export file, with a timestamp in its name. If `folder` is blank, the Downloads folder is used.
  * @throws AppError invalid-input for a folder that is not absolute.
  */
 export function exportFilePath({

@@ -52,7 +52,7 @@ describe.runIf(disk !== null)('a full disk', () => {
     for (let index = 1; index <= MAX_SAMPLES && failure === null; index += 1)
       await add(index).catch((error: unknown) => (failure = error))
     expect(String(failure)).toMatch(/space|full|disk|write/i)
-    expect(store.storageProblem).toBe('The disk with the data of Loupe is full.')
+    expect(store.storageProblem).toBe('The disk that holds the data directory is full.')
     const snapshots = new Snapshots({ database, clock: systemRuntime.clock, logger: silentLogger })
     const group = { connectionId: CONNECTION, groupId: 'billing' }
     const offsets = [{ topic: 'orders', partition: 0, offset: 4, metadata: 'm' }]

@@ -3,7 +3,7 @@
 import type { CommittedOffset, GroupDescription, KafkaClient, KafkaError, ShareOffset } from '#broker'
 import { clampInt64, type Int64 } from '#broker/base/int64'
 
-/** Timeout for the coordinator of a group. It is long, because no other broker can answer. */
+/** Timeout of requests to a group coordinator. It is long, because no other broker can answer. */
 export const COORDINATOR_TIMEOUT_MS = 10_000
 
 export interface GroupOffset {
@@ -19,7 +19,7 @@ export interface GroupOffset {
 
 export interface GroupWithOffsets {
   readonly group: GroupDescription
-  /** The error of the group or of its offsets. */
+  /** The error from describing the group or from fetching its offsets. */
   readonly error: KafkaError | null
   readonly offsets: readonly GroupOffset[]
 }

@@ -1,4 +1,4 @@
-/** Samples of a real cluster. */
+/** Tests the history sampler against a real cluster. */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -66,13 +66,13 @@ describe('the sampler', () => {
     // One slow sample (5 s) must not trigger the back-off (100 s).
     clock.advance(1.5 * SAMPLE_INTERVAL_MS)
     await expect.poll(sampleCount).toBe(3)
-    const slowSampleMs = clock.nowMs()
+    const slowSampleAtMs = clock.nowMs()
     const countAfterInterval = () => {
       clock.advance(SAMPLE_INTERVAL_MS)
       return sampleCount()
     }
     await expect.poll(countAfterInterval, { interval: 1_000 }).toBeGreaterThan(3)
-    expect(clock.nowMs() - slowSampleMs).toBeLessThan(95_000)
+    expect(clock.nowMs() - slowSampleAtMs).toBeLessThan(95_000)
     sampler.dispose()
   })
 })

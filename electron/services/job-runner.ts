@@ -16,17 +16,17 @@ export interface JobContext {
 
 export interface JobSpec {
   readonly connectionId: ConnectionId
-  /** A text that starts with a verb: `Export orders to orders.csv`. */
+  /** Must start with a verb, which the activity log shows as the action: `Export orders to orders.csv`. */
   readonly title: string
   /** Returns the result as a sentence. After `signal` aborts, it may return a partial result. */
   readonly run: (context: JobContext) => Promise<string>
-  /** Pauses or resumes the job, which then reports `isPaused`. Missing if the job cannot pause. */
+  /** Pauses or resumes the job, which then reports `isPaused`. Omit it if the job cannot be paused. */
   readonly setPaused?: (isPaused: boolean) => void
 }
 
 export interface JobRunner {
   /** Starts a job. @throws AppError invalid-input when too many jobs run. */
   start(spec: JobSpec): { readonly id: string }
-  /** Stops a job. Has no effect on an ended job. */
+  /** Stops a job. Does nothing if the job has finished. */
   cancel(id: string): void
 }

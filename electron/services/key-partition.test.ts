@@ -5,7 +5,7 @@ const locate = (key: string, partitioner: 'murmur2' | 'crc32') =>
   locateKey({ key, partitioner, samples: [] }, 1_000_000).partition
 
 it('returns the partition that librdkafka selects with CRC-32', () => {
-  // The check value of the algorithm: CRC-32 of "123456789" is 0xcbf43926.
+  // The standard test vector: the CRC-32 of "123456789" is 0xcbf43926.
   expect(locate('123456789', 'crc32')).toBe(0xcbf43926 % 1_000_000)
 })
 

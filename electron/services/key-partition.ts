@@ -36,11 +36,11 @@ export function locateKey(
 function detectPartitioner(samples: readonly KeySample[], partitionCount: number): KeyPartitioner | null {
   const partitionByKey = new Map(samples.map(({ key, partition }) => [key, partition]))
   if (partitionByKey.size < MIN_SAMPLES) return null
-  const explainsAll = (partitioner: KeyPartitioner) =>
+  const matchesAllSamples = (partitioner: KeyPartitioner) =>
     [...partitionByKey].every(
       ([key, partition]) => partitionFor(key, partitionCount, partitioner) === partition,
     )
-  return (['murmur2', 'crc32'] as const).find(explainsAll) ?? null
+  return (['murmur2', 'crc32'] as const).find(matchesAllSamples) ?? null
 }
 
 /**

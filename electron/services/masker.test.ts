@@ -28,6 +28,6 @@ it.each([
   expect(masker.mask(text)).toBe(masked)
 })
 
-it('names an invalid pattern', () => {
+it('reports which pattern is invalid', () => {
   expect(() => new Masker({ fields: [], patterns: ['(a'] })).toThrow('The pattern (a is invalid')
 })

@@ -1,6 +1,6 @@
 /**
- * Hides sensitive parts of texts. Valid JSON stays valid, and its other values do not change. The JSON can be
- * incomplete, as in a preview. The time is linear in the length of the text for every rule, because patterns use RE2.
+ * Masks sensitive parts of a text. Valid JSON stays valid, and its other values do not change. The JSON can be
+ * incomplete, as in a preview. Patterns use RE2, so every rule runs in linear time.
  */
 import { RE2JS } from 're2js'
 import { describeError } from '#broker/base/logger'

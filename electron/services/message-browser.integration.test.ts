@@ -99,7 +99,7 @@ function tail(topic: string, change: Partial<ScanInput> = {}) {
   })()
   return {
     rows: (): RecordPreview[] => events.flatMap((event) => (event.type === 'records' ? event.records : [])),
-    /** Resolves when the live tail waits for records of its partitions. */
+    /** Resolves when the live tail has started and is waiting for records. */
     started: () => expect.poll(() => events.some((event) => event.type === 'progress'), WAIT).toBe(true),
     errors: () =>
       events.flatMap((event) =>
@@ -135,7 +135,7 @@ describe('records of transactions', () => {
     ['an offset', { from: { type: 'offset', offset: 1 } }],
     ['a time', { from: { type: 'timestamp', timestampMs: 1 } }],
     ['a search', { filters: [searchFilter('ted')] }],
-  ])('are shown only after the commit in a scan from %s', async (_name, change) => {
+  ])('are hidden if aborted, unless the scan reads uncommitted records (%s)', async (_name, change) => {
     expect(await scanValues('payments', change)).not.toContain('aborted')
     expect(await scanValues('payments', change)).toContain('committed')
     expect(await scanValues('payments', { ...change, isolation: 'readUncommitted' })).toContain('aborted')
@@ -246,7 +246,7 @@ describe('a scan of a topic that cannot be read completely', () => {
     for (let partition = 0; partition < partitionCount; partition += 1) await produce(name, values, partition)
   }
 
-  /** Runs `change` after the first rows, and returns the last progress and the end of the scan. */
+  /** Runs `change` after the first rows, and returns the row count, the last `progress` event and the `done` event. */
   async function scanDuring(topic: string, change: () => Promise<unknown>) {
     const events: ScanEvent[] = []
     for await (const event of messages.scan(inputFor(topic, { order: 'oldest' }), context())) {
@@ -305,7 +305,7 @@ describe('a value of 100 MB', () => {
 })
 
 describe('a search', () => {
-  it('returns the text around a match that is after the preview', async () => {
+  it('returns an excerpt if the match lies beyond the preview', async () => {
     await makeTopic('long')
     await produce('long', [`{"text":"${'ä'.repeat(3_000)}","note":"Needle ${'b'.repeat(3_000)}"}`])
     const rows: RecordPreview[] = []
@@ -317,7 +317,7 @@ describe('a search', () => {
     expect(rows[0]?.value.excerpt).toMatch(/^ä+","note":"Needle b+$/)
   })
 
-  it('includes the headers in the size of an opened record, as in its row', async () => {
+  it('reports the same record size, including headers, in the list and in the inspector', async () => {
     await makeTopic('sized')
     const producer = client.producer({ lingerMs: 0 })
     const headers = [{ key: 'trace', value: Buffer.from('t1') }]
@@ -349,7 +349,8 @@ describe('a search', () => {
     expect(await finds('order')).toBe(true)
     expect(await finds('trace')).toBe(true)
     expect(await finds('t1')).toBe(true)
-    // The length of the value (7 bytes, as a varint 14) is between the key and the value.
+    // In the raw batch, the value's length (a varint) lies between the key and the value. The search must not match
+    // across it.
     expect(await finds('customer\u000e\u0006order')).toBe(false)
   })
 })

@@ -1,4 +1,4 @@
-/** Metrics and alerts with a real cluster, a real database, and broken endpoints. */
+/** Tests metrics and alerts with a real cluster, a real database, and broken endpoints. */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'

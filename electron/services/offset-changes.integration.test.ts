@@ -1,4 +1,7 @@
-/** Changes of committed offsets while the cluster changes: each result says what was changed, and can be undone. */
+/**
+ * Tests offset resets that race with other changes in the cluster. Each result must say what was changed, and undo must
+ * work.
+ */
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest'
 import type { AppServices } from '#contract'
 import type { OffsetsResult, PlannedOffset, ResetStrategy } from '#contract/offsets'
@@ -37,7 +40,7 @@ beforeEach(async () => {
 
 async function createTopic(name: string, timestampOf = (index: number) => FIRST_MS + index * 1_000) {
   const { admin } = fixture.client
-  const configs = new Map([['retention.ms', '-1']]) // the records are old
+  const configs = new Map([['retention.ms', '-1']]) // retention would delete these old timestamps
   await admin.createTopics([{ name, partitionCount: 2, replicationFactor: 1, configs }])
   const producer = fixture.client.producer()
   await Promise.all(
@@ -91,7 +94,7 @@ const apply = (partitions: readonly PlannedOffset[]) => fixture.service.apply(ch
 const undo = ({ snapshotId }: OffsetsResult) =>
   fixture.service.restore({ connectionId, groupId, snapshotId }, context())
 
-describe('the guard of a connection', () => {
+describe('write protection', () => {
   it('refuses each change of a read-only connection', async () => {
     const group = { connectionId: await fixture.connect('readOnly'), groupId }
     const { service } = fixture
@@ -113,7 +116,7 @@ describe('the guard of a connection', () => {
     expect(await committed()).toEqual({ [`${topic}-0`]: '4 m0', [`${topic}-1`]: '4 m1' })
   })
 
-  it('accepts a change only with the typed name of the group', async () => {
+  it('accepts a change only after the user has typed the group id', async () => {
     const typed = { connectionId: await fixture.connect('typed') }
     const partitions = await plan({ type: 'earliest' })
     const applyTyped = (confirmation?: string) =>
@@ -201,7 +204,7 @@ describe('a plan that is no longer current', () => {
     await consumer.close()
   })
 
-  it('does not change partitions that were added, but a waiting plan for all partitions does', async () => {
+  it('ignores partitions that were added later, unlike "apply when empty", which plans again', async () => {
     const partitions = await plan({ type: 'earliest' })
     await fixture.client.admin.createPartitions(topic, 3)
     await apply(partitions)
@@ -221,7 +224,7 @@ describe('a plan that is no longer current', () => {
   })
 })
 
-describe('unusual logs', () => {
+describe('resets on unusual logs', () => {
   it('count only existing records if the committed offset is below the log start', async () => {
     await fixture.client.admin.deleteRecords(topic, [{ partition: 0, offset: 7 }])
     const [earliest] = await plan({ type: 'earliest' })
@@ -232,18 +235,18 @@ describe('unusual logs', () => {
     expect(latest).toMatchObject({ newOffset: 10, skippedCount: 3 })
   })
 
-  it('do not change if a time is selected, but the records have no timestamps', async () => {
-    const timeless = `${topic}-timeless`
-    await createTopic(timeless, () => NO_TIMESTAMP)
-    await commit(timeless, 4)
+  it('to a time skip partitions whose records have no timestamps', async () => {
+    const topicWithoutTimestamps = `${topic}-timeless`
+    await createTopic(topicWithoutTimestamps, () => NO_TIMESTAMP)
+    await commit(topicWithoutTimestamps, 4)
     const input = { connectionId, groupId, topics: [], selected: null, moved: [] }
     const strategy = { type: 'time', timestampMs: FIRST_MS + 2_000 } as const
     const { partitions, command, file } = await fixture.service.plan({ ...input, strategy }, context())
     expect(partitions.map((row) => [row.topic, row.newOffset, row.note])).toEqual([
       [topic, 2, null],
       [topic, 2, null],
-      [timeless, null, 'no-timestamps'],
-      [timeless, null, 'no-timestamps'],
+      [topicWithoutTimestamps, null, 'no-timestamps'],
+      [topicWithoutTimestamps, null, 'no-timestamps'],
     ])
     expect(command).toContain('--from-file')
     expect(file).toBe(`${topic},0,2\n${topic},1,2\n`)
@@ -251,11 +254,11 @@ describe('unusual logs', () => {
 })
 
 describe('a share group', () => {
-  it('deletes and restores the offsets of a topic, and logs the tool for share groups', async () => {
+  it('deletes and restores the offsets of a topic, and logs a kafka-share-groups.sh command', async () => {
     const { client, service, activity } = fixture
     const group = { connectionId, groupId: `workers${testCount}` }
     const startOffsets = [0, 1].map((partition) => ({ topic, partition, offset: 3 }))
-    // The share coordinator creates its topic for the first request.
+    // Retry, because the first request has to create the share coordinator's state topic.
     await expect
       .poll(() =>
         client.admin.alterShareGroupOffsets(group.groupId, startOffsets).then(

@@ -1,4 +1,4 @@
-/** A broker that fails while offsets are changed. */
+/** Tests an offset reset during which the group coordinator is killed. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import {
   committedOffsets,
@@ -17,7 +17,7 @@ beforeAll(async () => {
 })
 afterAll(() => fixture.stop())
 
-/** The offsets as soon as the group has a coordinator. */
+/** Waits until the group has a coordinator again, and returns its committed offsets. */
 async function committedOnceReadable(): Promise<Readonly<Record<string, unknown>>> {
   let offsets: Readonly<Record<string, unknown>> = {}
   const read = async () => (offsets = await committedOffsets(fixture.client, GROUP))

@@ -1,4 +1,4 @@
-/** Plans and changes of committed offsets with a real cluster. */
+/** Tests planning and applying offset resets with a real cluster. */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
 import { type KafkaClient, systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
@@ -98,12 +98,12 @@ describe('a plan', () => {
     expect(await newOffsets(strategy)).toEqual(expected)
   })
 
-  it('takes the offsets of another group', async () => {
+  it('copies the offsets of another group', async () => {
     await commit('other', 8)
     expect(await newOffsets({ type: 'group', groupId: 'other' })).toEqual([8, 8])
   })
 
-  it('counts records that are read again and skipped', async () => {
+  it('counts the records that would be reprocessed or skipped', async () => {
     const moved = [{ topic: 'orders', partition: 1, offset: 9 }]
     const { partitions } = await plan('planned', { type: 'earliest' }, { moved })
     expect(partitions).toMatchObject([
@@ -148,7 +148,7 @@ describe('applying a plan', () => {
     expect(await committed('restored')).toEqual(before)
   })
 
-  it('creates a group, and removes its offsets again', async () => {
+  it('creates a new group, and undo removes its offsets', async () => {
     const topics = ['orders']
     const { snapshotId } = await applyPlan('created', { type: 'offset', offset: 3 }, { topics })
     expect(await committed('created')).toEqual({ 'orders-0': 3, 'orders-1': 3 })

@@ -1,4 +1,7 @@
-/** Decodes keys and values with the format that the user selected, such as the serializers of the Java client. */
+/**
+ * Decodes keys and values with the format that the user selected, for example the int64 format of Java's
+ * LongSerializer.
+ */
 
 import type { Decoder } from '#broker/serde/decoder'
 import { shortestFloat } from '#broker/serde/shortest-float'
@@ -11,7 +14,7 @@ interface FixedFormat {
   readonly read: (bytes: Buffer) => string
 }
 
-/** The Java client writes numbers with the most significant byte first. */
+/** The Java client writes numbers in big-endian order. */
 const FIXED_FORMATS: Readonly<Record<Exclude<PayloadFormat, 'auto' | 'text' | 'hex' | object>, FixedFormat>> =
   {
     int16: { sizeBytes: 2, read: (bytes) => String(bytes.readInt16BE()) },
@@ -37,7 +40,7 @@ export function decodeAs(bytes: Buffer, format: Exclude<PayloadFormat, 'auto'>):
   return bytes.length === sizeBytes ? read(bytes) : null
 }
 
-/** Lower-case hex pairs, separated by blanks. */
+/** Lower-case hex pairs, separated by spaces. */
 export function hexText(bytes: Buffer): string {
   return bytes.toString('hex').replace(/(..)(?=.)/g, '$1 ')
 }
@@ -68,7 +71,7 @@ export function isUtf8(format: PayloadFormat): boolean {
   return format === 'auto' || format === 'text'
 }
 
-/** Returns the bytes of the text that the UI shows. */
+/** Returns the decoded text, as the UI shows it, in UTF-8. */
 export function decodedBytes(bytes: Buffer | null, format: PayloadFormat): Buffer | null {
   if (bytes === null || format === 'auto' || format === 'text') return bytes
   return Buffer.from(decodeAs(bytes, format) ?? hexText(bytes))

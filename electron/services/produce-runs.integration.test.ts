@@ -1,4 +1,4 @@
-/** Tests runs that produce many records, with a real cluster. */
+/** Tests produce runs (many records from one template) with a real cluster. */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -67,7 +67,7 @@ async function runInput(topic: string, change: Partial<RunInput> = {}): Promise<
 type Status = z.input<typeof RunStatus>
 
 /** Waits until the run of a topic satisfies the condition. Returns its state. */
-async function stateOf(topic: string, isExpected: (status: Status) => boolean): Promise<Status> {
+async function waitForStatus(topic: string, isExpected: (status: Status) => boolean): Promise<Status> {
   const stop = new AbortController()
   for await (const status of producing.watchRun({ connectionId, topic }, { signal: stop.signal })) {
     if (status === null || !isExpected(status)) continue
@@ -78,10 +78,10 @@ async function stateOf(topic: string, isExpected: (status: Status) => boolean): 
 }
 
 describe('a run', () => {
-  it('stores every record once, with the values of the template and the header of the run', async () => {
+  it('stores every record once, with filled-in template values and the run id header', async () => {
     const topic = 'run.complete'
     const { id } = await producing.startRun(await runInput(topic), context())
-    const status = await stateOf(topic, ({ state }) => state === 'done')
+    const status = await waitForStatus(topic, ({ state }) => state === 'done')
     expect(status).toMatchObject({ id, sentCount: 600, storedCount: 600, failedCount: 0, error: null })
     expect(status.partitionCounts.reduce((sum, count) => sum + count, 0)).toBe(600)
     expect(status.samples.length).toBeGreaterThan(0)
@@ -101,15 +101,15 @@ describe('a run', () => {
     const input = await runInput(topic, { ratePerSecond: 50, total: 1_000 })
     const { id, jobId } = await producing.startRun(input, context())
     await expect(producing.startRun(input, context())).rejects.toMatchObject({ code: 'already-exists' })
-    await stateOf(topic, ({ storedCount }) => storedCount > 0)
+    await waitForStatus(topic, ({ storedCount }) => storedCount > 0)
     await producing.changeRun({ id, isPaused: true }, context())
-    const paused = await stateOf(topic, ({ sentCount, storedCount }) => sentCount === storedCount)
+    const paused = await waitForStatus(topic, ({ sentCount, storedCount }) => sentCount === storedCount)
     expect(paused.state).toBe('paused')
     await producing.changeRun({ id, isPaused: false, ratePerSecond: 60 }, context())
-    const resumed = await stateOf(topic, ({ sentCount }) => sentCount > paused.sentCount)
+    const resumed = await waitForStatus(topic, ({ sentCount }) => sentCount > paused.sentCount)
     expect(resumed).toMatchObject({ state: 'running', input: { ratePerSecond: 60 } })
     await jobs.service.cancel({ id: jobId }, context())
-    const stopped = await stateOf(topic, ({ state }) => state === 'stopped')
+    const stopped = await waitForStatus(topic, ({ state }) => state === 'stopped')
     expect(stopped.storedCount).toBe(stopped.sentCount)
     expect(stopped.storedCount).toBeLessThan(1_000)
   })

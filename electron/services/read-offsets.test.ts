@@ -58,7 +58,7 @@ it('reads start and end offsets with one metadata request', async () => {
   expect(bounds[1]?.end?.error?.errorName).toBe('LEADER_NOT_AVAILABLE')
 })
 
-it('requests the end offset of a repeated partition once, and omits failed partitions', async () => {
+it('requests the end offset only once for a partition that is listed twice, and omits failed partitions', async () => {
   const requested: string[] = []
   const partitions = [0, 0, 1].map((partition) => ({ topic: 't', partition }))
   const ends = await readEndOffsets(recordingClient(requested), partitions, new AbortController().signal)

@@ -1,7 +1,7 @@
 /** Reads offsets for the UI. A partition without a leader must not delay the others. */
 import { type KafkaClient, KafkaError } from '#broker'
 
-/** Timeout for a leader that does not respond. The rows of its partitions then have an error. */
+/** How long to wait for a leader. After that, its partitions are returned with an error. */
 export const STATS_TIMEOUT_MS = 3_000
 
 /** Special timestamps of ListOffsets: the log start offset, and the log end offset. */
@@ -14,7 +14,7 @@ interface TopicPartition {
 }
 
 interface OffsetRequest extends TopicPartition {
-  /** Unix milliseconds, or one of the special values. */
+  /** Unix milliseconds, `EARLIEST` or `LATEST`. */
   readonly timestampMs: number
 }
 
@@ -27,7 +27,10 @@ export async function readOffsets(
   signal: AbortSignal,
 ): Promise<OffsetResult[]> {
   if (requests.length === 0) return []
-  return requestOffsets(client, requests, { failures: await failuresOf(client, requests, signal), signal })
+  return requestOffsets(client, requests, {
+    failures: await findLeaderErrors(client, requests, signal),
+    signal,
+  })
 }
 
 /** Returns a function that reads the first offset of each partition at or after a time. Looks up the leaders only once. */
@@ -37,7 +40,7 @@ export async function createTimeLookup(
   signal: AbortSignal,
 ): Promise<(timestampMs: number) => Promise<OffsetResult[]>> {
   if (partitions.length === 0) return () => Promise.resolve([])
-  const failures = await failuresOf(client, partitions, signal)
+  const failures = await findLeaderErrors(client, partitions, signal)
   return (timestampMs) =>
     requestOffsets(
       client,
@@ -53,7 +56,7 @@ export async function readBounds(
   signal: AbortSignal,
 ): Promise<{ readonly start: OffsetResult | undefined; readonly end: OffsetResult | undefined }[]> {
   if (partitions.length === 0) return []
-  const failures = await failuresOf(client, partitions, signal)
+  const failures = await findLeaderErrors(client, partitions, signal)
   const at = (timestampMs: number) => partitions.map((one) => ({ ...one, timestampMs }))
   const [starts, ends] = await Promise.all([
     requestOffsets(client, at(EARLIEST), { failures, signal }),
@@ -77,13 +80,13 @@ export async function readEndOffsets(
   return new Map(ends.flatMap((end) => (end.error === null ? [[partitionKey(end), end.offset]] : [])))
 }
 
-/** For example `orders/0`. Topic names have no slash. */
+/** Returns a map key such as `orders/0`. It is unambiguous, because topic names cannot contain a slash. */
 export function partitionKey({ topic, partition }: TopicPartition): string {
   return `${topic}/${partition}`
 }
 
 /** Returns an error for each partition without a leader, and null for the other partitions. */
-async function failuresOf(
+async function findLeaderErrors(
   client: KafkaClient,
   partitions: readonly TopicPartition[],
   signal: AbortSignal,

@@ -1,7 +1,7 @@
 import type { KafkaClient } from '#broker'
 import { EntityQuotas, QuotaName } from '#contract/quotas'
 
-/** Returns all quotas, without the entity types and quotas that some vendors add. */
+/** Returns all quotas. Skips vendor-specific entity types and quota names. */
 export async function readQuotas(client: KafkaClient, signal: AbortSignal): Promise<EntityQuotas[]> {
   const entries = await client.admin.listQuotas({ signal })
   return entries.flatMap(

@@ -37,7 +37,7 @@ const TIMES: readonly Int64[] = [
   MAX,
 ]
 
-/** Index in `TIMES` of a record that can be compacted, because later records have closed its segment. */
+/** The index in `TIMES` of the tombstone. Later records roll the segment, so the cleaner can process it. */
 const TOMBSTONE_INDEX = 5
 
 const CONFIGS = new Map([
@@ -130,7 +130,7 @@ async function expectOffsetsForTimestamps(): Promise<void> {
   )
 }
 
-async function expectRead(): Promise<void> {
+async function expectExactTimestamps(): Promise<void> {
   const consumer = client.consumer()
   consumer.assign([{ topic: TOPIC, partition: 0, offset: 1 }])
   const read: Int64[] = []
@@ -144,7 +144,7 @@ async function expectRead(): Promise<void> {
 }
 
 describe('record timestamps in other units than milliseconds', () => {
-  it('need 64-bit config values, which DescribeConfigs returns without rounding', async () => {
+  it('are allowed by 64-bit config values, which DescribeConfigs returns without rounding', async () => {
     const [described] = await client.admin.describeConfigs([{ type: 'topic', name: TOPIC }])
     const values = new Map(described?.configs.map(({ name, value }) => [name, value]))
     expect([...CONFIGS.keys()].map((name) => [name, values.get(name)])).toEqual([...CONFIGS])
@@ -152,7 +152,7 @@ describe('record timestamps in other units than milliseconds', () => {
 
   it('are found by time and read exactly', async () => {
     await expectOffsetsForTimestamps()
-    await expectRead()
+    await expectExactTimestamps()
     const newest = await client.admin.listOffsets([{ topic: TOPIC, partition: 0, timestampMs: -3 }])
     expect(newest.map(({ offset, timestampMs }) => [offset, timestampMs])).toEqual([[TIMES.length - 1, MAX]])
   })
@@ -161,7 +161,7 @@ describe('record timestamps in other units than milliseconds', () => {
     await expect.poll(async () => (await scan({ type: 'earliest' }))[0]?.offset, { timeout: 20_000 }).toBe(1)
     await cluster.supervisor.act(1, 'restart')
     await expectOffsetsForTimestamps()
-    await expectRead()
+    await expectExactTimestamps()
   })
 
   it('keep full precision in a scan by timestamp and in messages.get', async () => {

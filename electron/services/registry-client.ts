@@ -16,7 +16,7 @@ const REQUEST_TIMEOUT_MS = 10_000
 /** Maximum number of schemas in the cache. The schema of an id never changes. */
 const MAX_CACHED_SCHEMAS = 5_000
 
-/** Maximum number of schemas that a schema may use, directly and indirectly. */
+/** Maximum number of direct and transitive references of one schema. */
 const MAX_REFERENCES = 1_000
 
 /** A version of a subject. */
@@ -60,13 +60,13 @@ export class RegistryClient {
   }
 
   /**
-   * Sends a request and checks the response. Never repeats a request.
+   * Sends a request and validates the response. Never retries.
    * @throws AppError with the `registryError` of the response in its detail; not-connected when the registry does not
    * respond.
    */
   async request<Reply extends z.ZodType>(reply: Reply, request: RegistryRequest): Promise<z.output<Reply>> {
     const { method = 'GET', path, body, signal } = request
-    const limit = AbortSignal.timeout(this.#timeoutMs)
+    const timeoutSignal = AbortSignal.timeout(this.#timeoutMs)
     let response: HttpResponse
     try {
       response = await this.#http.send({
@@ -76,11 +76,11 @@ export class RegistryClient {
           accept: 'application/vnd.schemaregistry.v1+json, application/json',
           'content-type': 'application/vnd.schemaregistry.v1+json',
         },
-        signal: signal === undefined ? limit : AbortSignal.any([signal, limit]),
+        signal: signal === undefined ? timeoutSignal : AbortSignal.any([signal, timeoutSignal]),
         ...(body === undefined ? {} : { body: JSON.stringify(body) }),
       })
     } catch (error) {
-      throw unreachableError(this.#url, error, limit.aborted ? this.#timeoutMs : null)
+      throw unreachableError(this.#url, error, timeoutSignal.aborted ? this.#timeoutMs : null)
     }
     const value = parseJson(response.text)
     if (!response.isOk) throw responseError(response.status, value)
@@ -92,7 +92,10 @@ export class RegistryClient {
     )
   }
 
-  /** Returns a schema with its references. Loaded once. @throws AppError not-found, not-connected, broker-error. */
+  /**
+   * Returns a schema with its references. The result is cached. @throws AppError not-found, not-connected,
+   * broker-error.
+   */
   schema(key: SchemaKey): Promise<SchemaText> {
     const cached = this.#schemas.get(key)
     if (cached !== undefined) return cached
@@ -104,7 +107,7 @@ export class RegistryClient {
     return schema
   }
 
-  /** Returns the versions that have the schema with this id or GUID. @throws AppError as `schema`. */
+  /** Returns the versions that have the schema with this id or GUID. @throws the same errors as `schema`. */
   async versionsOf(key: SchemaKey): Promise<readonly SubjectVersion[]> {
     if (typeof key === 'number') return this.request(SubjectVersions, { path: `schemas/ids/${key}/versions` })
     const [first] = await this.request(ContextIds, { path: `schemas/guids/${key}/ids` })
@@ -119,7 +122,7 @@ export class RegistryClient {
     return { type: schemaType, text: schema, references: await this.references(references ?? []) }
   }
 
-  /** Returns the texts of all schemas that these references use, in the order of `SchemaText`. */
+  /** Resolves references transitively. Each schema comes after the schemas that it references. */
   async references(references: readonly z.infer<typeof Reference>[]): Promise<SchemaText['references']> {
     const found = new Map<string, { readonly name: string; readonly text: string }>()
     const ancestors = new Set<string>()
@@ -143,7 +146,7 @@ function parseJson(text: string): unknown {
   try {
     return JSON.parse(text)
   } catch {
-    return null // the checks of the response report the problem
+    return null // the caller then reports an invalid response
   }
 }
 

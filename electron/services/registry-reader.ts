@@ -10,19 +10,19 @@ import type { RegistryClient } from './registry-client.ts'
 /** Maximum number of parallel requests for the versions of a subject. */
 const MAX_PARALLEL_REQUESTS = 8
 
-/** Versions are read again after this time, because a deleted subject can be created again. */
+/** How long a version is cached. It must expire, because a subject can be deleted and re-created. */
 const VERSION_LIFETIME_MS = 60_000
 
-/** The latest versions of all subjects are read again after this time. */
+/** How long the list of latest versions is cached. */
 const LATEST_LIFETIME_MS = 30_000
 
 /** Maximum number of schemas in one response of Confluent's registry. */
 const PAGE_SIZE = 1_000
 
-/** Maximum number of subjects for a search. */
+/** Maximum number of subjects that a search covers. */
 const MAX_SEARCHED_SUBJECTS = 50_000
 
-/** Maximum number of characters of the schemas in the cache. */
+/** Maximum total length of the cached schema texts. */
 const MAX_CACHED_CHARACTERS = 64 * 1_024 * 1_024
 
 const VersionReply = z.object({
@@ -38,7 +38,7 @@ const VersionReply = z.object({
 
 const VersionNumbers = z.array(z.number().int())
 
-/** Registries name the level `compatibilityLevel` in responses; some name it `compatibility`. */
+/** Most registries call the field `compatibilityLevel`; some call it `compatibility`. */
 const ConfigReply = z
   .object({ compatibilityLevel: CompatibilityLevel.nullish(), compatibility: CompatibilityLevel.nullish() })
   .transform(({ compatibilityLevel, compatibility }) => compatibilityLevel ?? compatibility ?? null)
@@ -146,7 +146,7 @@ export class RegistryReader {
     const key = `${version} ${subject}`
     const cached = this.#versions.get(key)
     if (cached !== undefined && this.#nowMs() - cached.atMs < VERSION_LIFETIME_MS) return cached.value
-    this.#forget(key)
+    this.#evict(key)
     const entry: CachedVersion = {
       value: this.#load(subject, version),
       atMs: this.#nowMs(),
@@ -154,8 +154,8 @@ export class RegistryReader {
     }
     this.#versions.set(key, entry)
     entry.value.then(
-      ({ text }) => this.#count(key, entry, text.length),
-      () => this.#forget(key), // the next request tries again
+      ({ text }) => this.#addToCacheSize(key, entry, text.length),
+      () => this.#evict(key), // the next request tries again
     )
     return entry.value
   }
@@ -166,8 +166,8 @@ export class RegistryReader {
   }
 
   /**
-   * The latest version of each subject, for searches. At most 30 s old. Empty if the registry does not have this
-   * method.
+   * The latest version of each subject, for searches. Cached for 30 s. Empty if the registry lacks the `/schemas`
+   * endpoint.
    */
   latestVersions(signal: AbortSignal): Promise<readonly LatestVersion[]> {
     const cached = this.#latest
@@ -199,17 +199,17 @@ export class RegistryReader {
     return versionOf(subject, await this.client.request(VersionReply, { path }))
   }
 
-  #count(key: string, entry: CachedVersion, characters: number): void {
+  #addToCacheSize(key: string, entry: CachedVersion, characters: number): void {
     if (this.#versions.get(key) !== entry) return
     entry.characters = characters
     this.#cachedCharacters += characters
     for (const oldest of this.#versions.keys()) {
       if (this.#cachedCharacters <= MAX_CACHED_CHARACTERS) break
-      this.#forget(oldest)
+      this.#evict(oldest)
     }
   }
 
-  #forget(key: string): void {
+  #evict(key: string): void {
     this.#cachedCharacters -= this.#versions.get(key)?.characters ?? 0
     this.#versions.delete(key)
   }
@@ -229,7 +229,7 @@ function versionOf(
   }
 }
 
-/** Returns null for an object that does not exist. */
+/** Returns null if the registry responds with 404. */
 export async function orNull<Value>(request: Promise<Value>): Promise<Value | null> {
   try {
     return await request

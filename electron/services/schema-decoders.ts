@@ -1,7 +1,7 @@
 /**
- * The decoders for the schemas of one registry. Decoding is synchronous, so each schema must be loaded first. A failure
- * is cached for a short time: thousands of records with an unknown id cause one request, and a registry that does not
- * respond delays the records only once.
+ * The decoders for the schemas of one registry. Decoding is synchronous, so each schema must be loaded first. Failures
+ * are cached briefly. Thousands of records with the same unknown id therefore cause one request, and an unreachable
+ * registry causes one timeout.
  */
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
@@ -28,8 +28,8 @@ const FAILURE_LIFETIME_MS = 30_000
 const OUTAGE_LIFETIME_MS = 10_000
 
 /**
- * Maximum number of cached failures. After more failures, further ids are not requested: the payloads are probably
- * binary data that only looks like a payload with a schema.
+ * Maximum number of cached failures. At this limit, no new ids are requested: the payloads are probably other binary
+ * data that happens to start with the magic byte.
  */
 const MAX_FAILURES = 50
 
@@ -55,7 +55,7 @@ export function createSchemaCache(clock: Timer): SchemaCache {
 
 export type SchemaDecoder =
   | { readonly schema: SchemaText; readonly codec: SchemaCodec }
-  /** The payloads cannot be decoded for this reason. */
+  /** Why payloads with this schema cannot be decoded. */
   | { readonly reason: string }
 
 interface Failure {
@@ -86,7 +86,7 @@ export class SchemaDecoders {
     if (this.#outage !== null && this.#outage.untilMs > nowMs) return this.#outage
     if (this.#failures.size < MAX_FAILURES) return undefined
     return {
-      reason: `Schema ${key} was not requested, because the registry does not have ${MAX_FAILURES} other ids.`,
+      reason: `Schema ${key} was not requested, because ${MAX_FAILURES} other schema lookups have just failed.`,
     }
   }
 
@@ -102,11 +102,11 @@ export class SchemaDecoders {
       if (this.#decoders.size > MAX_DECODERS && oldest !== undefined) this.#decoders.delete(oldest)
       return decoder
     } catch (error) {
-      return this.#remember(key, error)
+      return this.#cacheFailure(key, error)
     }
   }
 
-  #remember(key: SchemaKey, error: unknown): Failure {
+  #cacheFailure(key: SchemaKey, error: unknown): Failure {
     const nowMs = this.#clock.monotonicMs()
     const code = error instanceof AppError ? error.code : null
     if (code === 'not-connected' || code === 'timeout') {

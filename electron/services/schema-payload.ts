@@ -23,11 +23,11 @@ export type SchemaText = { readonly key: SchemaKey } & (
 )
 
 /** The name suffix of the headers that contain a schema id. */
-const HEADER_MARK = Buffer.from('_schema_id')
+const SCHEMA_HEADER_SUFFIX = Buffer.from('_schema_id')
 
 /**
- * Returns null for a payload without the id of a schema. A header comes first, as in Confluent's deserializers: Avro data
- * without a frame often starts with 0 or 1.
+ * Returns null if the payload has no schema id. An id in a header takes precedence, as in Confluent's deserializers,
+ * because plain Avro data often starts with 0 or 1, which looks like a magic byte.
  */
 export function findSchemaPayload(record: RecordView, part: PayloadPart): SchemaPayload | null {
   const bytes = part === 'key' ? record.key() : record.value()
@@ -54,10 +54,10 @@ function findByHeader(record: RecordView, part: PayloadPart, bytes: Buffer): Sch
 }
 
 function hasSchemaHeader({ headerCount, bytes, headersStart, end }: RecordView): boolean {
-  return headerCount > 0 && bytes.subarray(headersStart, end).includes(HEADER_MARK)
+  return headerCount > 0 && bytes.subarray(headersStart, end).includes(SCHEMA_HEADER_SUFFIX)
 }
 
-/** The offsets and timestamps are not used. */
+/** Dummy batch values for `readRecord`: this check does not use offsets or timestamps. */
 const NO_CONTEXT = { baseOffset: 0, baseTimestampMs: 0, logAppendTimeMs: 0 }
 
 /**

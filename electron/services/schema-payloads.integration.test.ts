@@ -86,7 +86,7 @@ beforeAll(async () => {
     topic: 'payments',
     partition: 0,
     key: null,
-    // The id 0 is a zero byte, so this payload starts like a frame.
+    // The field `id` is 0, which Avro encodes as a zero byte, so the payload seems to start with the magic byte.
     value: openSchemaCodec({ ...avro(FIRST), references: [] }).encode(ZERO_TEXT),
     headers: [{ key: '__value_schema_id', value: guidFrame }],
   })
@@ -139,7 +139,7 @@ const field = (name: string, value: string): RecordFilter => ({
 const FIRST_TEXT = '{"id":9007199254740993,"amount":12.30}'
 
 describe('payloads with a schema', () => {
-  it.each(['oldest', 'newest'] as const)('are decoded, from the %s record', async (order) => {
+  it.each(['oldest', 'newest'] as const)('are decoded when the %s record is read first', async (order) => {
     const rows = await scan({ order })
     const shown = rows.toSorted((one, other) => one.offset - other.offset).map(({ value }) => value)
     expect(shown).toMatchObject(
@@ -197,7 +197,7 @@ describe('payloads with a schema', () => {
     expect((await get(7)).value.schema).toMatchObject({ key: guid, subject: 'payments-value', version: 1 })
   })
 
-  it('are produced with identical bytes, and errors include their position', async () => {
+  it('are encoded back to the same bytes, and encoding errors include a position', async () => {
     const schemas = createSchemaCache(systemRuntime.clock)(addressOf())
     const input = (text: string, id = 1) => ({ type: 'text', text, schema: { id, message: null } }) as const
     const encode = await openPayloadEncoder([input('')], schemas)

@@ -81,7 +81,7 @@ function register(subject: string, { text, references }: SchemaText): Promise<vo
   return request('POST', `subjects/${subject}/versions`, { schema: text, references })
 }
 
-describe('the area schemas', () => {
+describe('the schemas service', () => {
   it('lists subjects with their details, and a subject with an error does not affect the others', async () => {
     await register('address', record('Address', zip))
     const home = { name: 'home', type: 'Address' }
@@ -231,7 +231,7 @@ describe('the area schemas', () => {
     ).rejects.toMatchObject({ code: 'not-found' })
   })
 
-  it('finds the topics and records of subjects that are named after a record, also by GUID', async () => {
+  it('finds the topics and records of subjects that use a record name strategy, even if the records have a schema GUID', async () => {
     await client().createTopics([{ name: 'events', partitionCount: 1, replicationFactor: 1 }])
     const producer = connections.client(connectionId).producer()
     const sendWithGuid = async (subject: string, schema: SchemaText, text: string) => {
@@ -247,7 +247,7 @@ describe('the area schemas', () => {
     await sendWithGuid('events-Closed', record('Closed', zip), '{"zip":"8001"}')
     await producer.close()
     await client().alterGroupOffsets('audit', [{ topic: 'events', partition: 0, offset: 0 }])
-    // A new address has a new client, without the sample of earlier tests.
+    // A different address gets a new client, so that the records sampled in earlier tests are not reused.
     const fresh = await connect(
       `${cluster.schemaRegistry}/`,
       cluster.bootstrap.replace('127.0.0.1', 'localhost'),

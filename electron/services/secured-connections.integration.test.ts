@@ -99,13 +99,14 @@ async function save(
   return ConnectionId.parse(saved.id)
 }
 
-const describeBy = (id: ConnectionId) => connections.client(id).admin.describeCluster({ timeoutMs: 10_000 })
+const describeClusterVia = (id: ConnectionId) =>
+  connections.client(id).admin.describeCluster({ timeoutMs: 10_000 })
 
 describe('a connection to a secured cluster', () => {
   it.each(['PLAIN', 'SCRAM-SHA-256', 'SCRAM-SHA-512'] as const)('works with %s', async (mechanism) => {
     const security = { ...scram(), mechanism }
     const id = await save(mechanism, { security, secrets: { password: client.password } })
-    await expect(describeBy(id)).resolves.toMatchObject({ brokers: [{ brokerId: 1 }] })
+    await expect(describeClusterVia(id)).resolves.toMatchObject({ brokers: [{ brokerId: 1 }] })
   })
 
   it('works with a certificate, which is stored as a secret', async () => {
@@ -114,7 +115,7 @@ describe('a connection to a secured cluster', () => {
       security: { ...NO_CONNECTION_SECURITY, protocol: 'SSL', trustStore: client.authority },
       secrets: { clientKey: client.key + client.certificate },
     })
-    await expect(describeBy(id)).resolves.toMatchObject({ brokers: [{ brokerId: 1 }] })
+    await expect(describeClusterVia(id)).resolves.toMatchObject({ brokers: [{ brokerId: 1 }] })
   })
 
   it('keeps its password on disk only in encrypted form, and never returns it', async () => {
@@ -151,10 +152,10 @@ describe('a connection to a secured cluster', () => {
     const security = { ...scram(), ...change }
     const secrets = { password: password ?? client.password }
     const id = await save(name, { security, secrets })
-    await expect((async () => describeBy(id))()).rejects.toThrow(expected)
+    await expect((async () => describeClusterVia(id))()).rejects.toThrow(expected)
   })
 
-  it('is not checked again after a wrong password, because this could lock the account', async () => {
+  it('does not retry a wrong password, because retries could lock the account', async () => {
     const id = await save('rejected', { security: scram(), secrets: { password: 'wrong' } })
     const state = await connections.service.retry({ connectionId: id }, context())
     expect(state).toMatchObject({ state: 'failed', nextCheckMs: null })
@@ -166,7 +167,7 @@ describe('a connection to a secured cluster', () => {
     const security = { ...scram(), addresses: { [advertised]: cluster.bootstrap } }
     const secrets = { password: client.password }
     const id = await save('tunnel', { security, secrets, bootstrapServers: advertised })
-    await expect(describeBy(id)).resolves.toMatchObject({ brokers: [{ brokerId: 1 }] })
+    await expect(describeClusterVia(id)).resolves.toMatchObject({ brokers: [{ brokerId: 1 }] })
   })
 })
 
@@ -223,7 +224,7 @@ describe('the connection test', () => {
     expect(first).toMatchObject({ step: 'resolve', outcome: 'ok' })
   })
 
-  it('names the security protocol of the port', async () => {
+  it('detects which security protocol the port expects', async () => {
     const failureOf = async (server?: string) =>
       (await stepsOf({ ...scram(), protocol: 'SASL_PLAINTEXT' }, 'unused', server)).find(
         ({ outcome }) => outcome === 'failed',
@@ -243,7 +244,7 @@ describe('the connection test', () => {
     )
   })
 
-  it('ends after the failed authentication, and still tests the registry', async () => {
+  it('skips the broker steps after a failed authentication, but still tests the registry', async () => {
     const steps = await stepsOf(scram(), 'wrong', `${cluster.bootstrap},${cluster.bootstrap}`)
     expect(steps[3]?.detail).toMatch(/Check “User name” and “Password”\.$/)
     expect(steps.map(({ step, outcome }) => `${step} ${outcome}`)).toEqual([
@@ -311,7 +312,7 @@ describe('the schema registry of a secured cluster', () => {
   it('accepts only the passwords, tokens and certificates of the cluster', async () => {
     fs.writeFileSync(file('service.cert'), client.certificate)
     fs.writeFileSync(file('service.key'), client.key)
-    const stranger = createAuthority('admin', Date.now())
+    const untrustedAuthority = createAuthority('admin', Date.now())
     for (const [security, secrets, outcome] of [
       [{ registryUsername: 'admin' }, { registryPassword: client.password }, /^ok$/],
       [{}, { registryPassword: tokenOf('admin') }, /^ok$/],
@@ -319,13 +320,17 @@ describe('the schema registry of a secured cluster', () => {
       [{}, {}, /requires a password.*Registry user name/],
       [{ registryUsername: 'admin' }, { registryPassword: 'wrong' }, /does not accept/],
       [{}, { registryPassword: tokenOf('admin', '-1h') }, /does not accept/],
-      [{}, { clientKey: stranger.key + stranger.certificate }, /trusted client certificate/],
+      [
+        {},
+        { clientKey: untrustedAuthority.key + untrustedAuthority.certificate },
+        /trusted client certificate/,
+      ],
       [{ trustStore: '' }, {}, /Trusted certificates/],
     ] as const)
       expect(await outcomeOf(registryWith(security, secrets))).toMatch(outcome)
   })
 
-  it('applies the ACLs of its topic', async () => {
+  it('authorizes requests with the ACLs of the _schemas topic', async () => {
     const { admin } = connections.client(await saveAdmin('registry'))
     await admin.setScramPassword({ user: 'reader', password: 'a:b', mechanism: 'SCRAM-SHA-256' })
     const registry = registryWith({ registryUsername: 'reader' }, { registryPassword: 'a:b' })
@@ -357,7 +362,7 @@ it('reaches the token endpoint and the registry through the proxy', async () => 
   expect(await outcomeOf(registry)).toBe('ok')
   expect(targets.map((target) => `https://${target}`)).toEqual([cluster.schemaRegistry])
   const id = await saveAdmin('proxy', { proxy, mechanism: 'OAUTHBEARER', tokenUrl: 'http://login.invalid' })
-  expect((await describeBy(id)).brokers).toHaveLength(1)
+  expect((await describeClusterVia(id)).brokers).toHaveLength(1)
 })
 
 function recordsOf(connectionId: ConnectionId, topic: string) {
@@ -444,7 +449,7 @@ it('reaches the brokers through an SSH server, and explains SSH failures', async
     security: { ...NO_CONNECTION_SECURITY, proxy: 'ssh://bastion' },
     secrets: {},
   })
-  expect((await describeBy(plain)).brokers).toHaveLength(1)
+  expect((await describeClusterVia(plain)).brokers).toHaveLength(1)
   for (const [proxy, reason] of [
     ['ssh://unknown', 'host key is unknown'],
     ['ssh://missing@bastion', 'none of your keys'],
@@ -471,7 +476,7 @@ it('reaches the brokers through an SSH server, and explains SSH failures', async
 it.each([
   ['an expired certificate', { nowMs: Date.UTC(2000, 0) }, /expired/],
   ['a certificate for another host', { hosts: ['other.example'] }, /another host name.*other\.example/],
-  ['a self-signed certificate of an authority', null, /not for servers/],
+  ['a CA certificate that is used as a server certificate', null, /not for servers/],
 ])('explains %s in the connection test', async (_, change, reason) => {
   const issuer = {
     certificate: client.authority,

@@ -1,4 +1,4 @@
-/** Runs services in a worker thread. The thread starts at the first call, and again after it has ended. */
+/** Runs services in a worker thread. The thread starts on the first call. If it exits, the next call restarts it. */
 import { describeError, type Logger } from '#broker/base/logger'
 import { type RunningWorker, startWorker } from '#broker/cluster/start-worker'
 import type { WorkerEntry } from '#broker/cluster/worker-entries'
@@ -13,7 +13,7 @@ interface Thread<C extends Contract> {
 
 export interface ServiceThreadOptions<C extends Contract> {
   readonly entry: WorkerEntry
-  /** The methods of the thread. Running calls fail with `disconnected` when the thread ends. */
+  /** The methods that the thread serves. Pending calls fail with `disconnected` when the thread ends. */
   readonly contract: C
   readonly logger: Logger
 }
@@ -26,7 +26,7 @@ export class ServiceThread<C extends Contract> {
     this.#options = options
   }
 
-  /** Starts the thread before the first call. The start takes several hundred milliseconds. */
+  /** Starts the thread in advance, so that the first call does not wait several hundred milliseconds for it. */
   prepare(): void {
     this.#start().catch((error: unknown) =>
       this.#options.logger.warn('a thread did not start', { error: describeError(error) }),

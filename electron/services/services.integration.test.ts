@@ -1,4 +1,4 @@
-/** Tests the services with a real cluster, with the same calls as the UI. */
+/** Tests the services against a real cluster, using the same calls as the UI. */
 import fs from 'node:fs'
 import os from 'node:os'
 import path from 'node:path'
@@ -293,7 +293,7 @@ describe('records', () => {
   })
 })
 
-describe('the guard of a connection', () => {
+describe('write protection', () => {
   const attempt = (id: ConnectionId, name: string, confirmation?: string) =>
     codeOf(
       topics.create(
@@ -352,7 +352,7 @@ describe('clusters', () => {
     await expect(groups.list({ connectionId }, context())).resolves.toMatchObject({ unreachable: [] })
   })
 
-  it('are tested step by step', async () => {
+  it('get a result for each step of the connection test', async () => {
     const steps: { step: string; outcome: string }[] = []
     for await (const step of connections.service.test(
       { bootstrapServers: cluster.bootstrap, ...PLAINTEXT },

@@ -37,7 +37,7 @@ describe('a share group', () => {
       { name: TOPIC, partitionCount: 1, replicationFactor: 1 },
     ])
     topicId = created?.topicId ?? ''
-    // The group coordinator and the share coordinator create their topics for the first request.
+    // The group coordinator and the share coordinator create their internal topics on first use.
     await client().admin.alterGroupOffsets('first', [{ topic: TOPIC, partition: 0, offset: 0 }])
     const producer = client().producer()
     for (const value of ['a', 'b', 'c', 'd']) {

@@ -6,8 +6,8 @@ const LEADERS_TIMEOUT_MS = 10_000
 const LEADERS_CHECK_MS = 50
 
 /**
- * Resolves when every partition has a leader, or after the timeout. After the timeout, the topic exists but may have
- * no leaders yet.
+ * Resolves when every partition has a leader, or after the timeout. After the timeout, some partitions might still have
+ * no leader.
  */
 export async function waitForLeaders(
   client: KafkaClient,

@@ -2,7 +2,7 @@
 import fc from 'fast-check'
 import { writeVarint } from '#broker/wire/record'
 
-/** Texts that JSON escapes, that look like other values, and that are names in the schemas. */
+/** Tricky strings: some need JSON escapes, some look like booleans or numbers, and some equal field names. */
 export const TEXTS = [
   '',
   'a',
@@ -15,7 +15,7 @@ export const TEXTS = [
   'A\u0001bc',
   'a, b: {c}',
   'kg',
-  '\u212ag', // these letters become ASCII in lower case
+  '\u212ag', // the Kelvin sign becomes an ASCII "k" in lower case
 ] as const
 
 /** A schema, and the payloads that it describes. */
@@ -115,7 +115,7 @@ const { type } = fc.letrec<{ type: Sample; single: Sample }>((tie) => ({
   ),
 }))
 
-/** A record with its schema, as JSON text. */
+/** A random schema, as JSON text, and a binary payload that matches it. */
 export const avroSample: fc.Arbitrary<{ readonly schema: string; readonly payload: Buffer }> = type.chain(
   ({ schema, payload }) => payload.map((bytes) => ({ schema: JSON.stringify(schema), payload: bytes })),
 )

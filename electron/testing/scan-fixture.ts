@@ -1,4 +1,4 @@
-/** A fake client with simulated partitions with real batches, for tests of scans. */
+/** A fake Kafka client for scan tests. It serves real record batches from simulated partitions. */
 import { KafkaError } from '#broker'
 import { encodeBatch } from '#broker/wire/record-batch-records'
 import type { ScanInput } from '#contract/messages'
@@ -7,7 +7,7 @@ import type { ScanOptions } from '../services/messages/scan.ts'
 export interface FakePartition {
   readonly timestamps: readonly number[]
   leaderId?: number
-  /** The error of its fetches. */
+  /** If set, every fetch of this partition fails with this error. */
   error?: KafkaError
   isSilent?: boolean
   /** Changes a batch before it is returned. */
@@ -80,7 +80,7 @@ export function clientOn(partitions: FakePartition[], fetchPartitions = { count:
 
 const unchanged = (batch: Buffer) => batch
 
-/** Functions that end the fetches of silent brokers with a timeout. */
+/** One function for each fetch that hangs on an unresponsive broker. Call it to make the fetch time out. */
 export const timeouts: (() => void)[] = []
 
 /** Reads all partitions, oldest records first. */

@@ -1,4 +1,4 @@
-/** A real OpenSSH server for tests. It runs on the standard streams of `ssh`, so it opens no port. */
+/** A real OpenSSH server for tests. It runs as the ProxyCommand of `ssh`, so it opens no port. */
 import { execFileSync } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'
@@ -6,8 +6,8 @@ import path from 'node:path'
 export const NO_SSH_SERVER = 'SKIPPED: LOUPE_SSHD is not set to the path of sshd'
 
 /**
- * Makes `ssh` use new keys in `folder`. It knows only the host `bastion`. Returns the function that restores the PATH,
- * or null if sshd is not installed.
+ * Makes `ssh` use new keys in `folder`. Its known_hosts file contains only `bastion`. Returns the function that
+ * restores the PATH, or null if sshd is not installed.
  */
 export function useSshServer(folder: string): (() => void) | null {
   const { LOUPE_SSHD: server, PATH: previousPath } = process.env

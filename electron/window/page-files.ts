@@ -1,7 +1,7 @@
 /**
  * Serves the built UI in Electron from `file:` URLs, with the same content security policy as over HTTP. Other files
- * are not available. The UI does not use a custom scheme, because a scheme must be registered before the app is ready.
- * ES modules cannot guarantee this.
+ * are not available. The UI does not use a custom scheme, because a scheme must be registered before Electron's `ready`
+ * event, and ES modules load asynchronously, possibly after that event.
  */
 import path from 'node:path'
 import { fileURLToPath, pathToFileURL } from 'node:url'

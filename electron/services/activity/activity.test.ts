@@ -91,7 +91,7 @@ describe('the activity log', () => {
     await expect(names({ connectionId: staging })).resolves.toEqual(['payments', 'orders'])
   })
 
-  it('marks the entry that a change undoes, until that change is undone', async () => {
+  it('marks an entry as undone, and clears the mark when the undo is itself undone', async () => {
     const clock = new ManualClock(1_000)
     const activity = open(clock)
     const set = (value: string | null) =>

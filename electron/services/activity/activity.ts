@@ -1,4 +1,6 @@
-/** The activity log, in the embedded database. Recording never fails and never delays a change. */
+/**
+ * The activity log, stored in DuckDB. Entries are written in the background, so logging cannot fail or delay a change.
+ */
 import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
@@ -9,7 +11,7 @@ import type { Database, SqlRow, SqlValue } from '../../store/database.ts'
 import type { ActivityRecord } from '../cluster-access.ts'
 import { watchValue } from '../watch.ts'
 
-/** Table of the log. */
+/** SQL that creates the activity table. */
 export const ACTIVITY_SCHEMA = `
   CREATE SEQUENCE IF NOT EXISTS activity_id;
   CREATE TABLE IF NOT EXISTS activity (
@@ -21,10 +23,10 @@ export const ACTIVITY_SCHEMA = `
 /** Maximum number of entries. The oldest entries are deleted first. */
 export const MAX_LOG_ENTRIES = 200_000
 
-/** Old entries are deleted after this many new entries. */
+/** The table is trimmed to `MAX_LOG_ENTRIES` once per this many inserts. */
 const PRUNE_INTERVAL = 1_000
 
-/** Maximum number of entries that wait for the database. The oldest entries are dropped first. */
+/** Maximum number of entries in the write queue. The oldest entries are dropped first. */
 const MAX_PENDING = 10_000
 
 /** Maximum length of a value. Longer values are shortened. */
@@ -41,7 +43,7 @@ export class Activity {
   readonly #listeners = new Set<() => void>()
   #pending: TimedRecord[] = []
   #pendingWrite: Promise<void> | null = null
-  #untilPrune = 0
+  #insertsUntilPrune = 0
 
   constructor(options: { readonly database: Database; readonly clock: Clock; readonly logger: Logger }) {
     this.#database = options.database
@@ -62,7 +64,7 @@ export class Activity {
     })
   }
 
-  /** Waits for pending entries. */
+  /** Waits until all queued entries are written. */
   async close(): Promise<void> {
     await this.#pendingWrite
   }
@@ -111,15 +113,18 @@ export class Activity {
       ],
     )
     if (entry.change !== undefined) await this.#markUndone(entry, Number(inserted?.['id']))
-    this.#untilPrune -= 1
-    if (this.#untilPrune > 0) return
-    this.#untilPrune = PRUNE_INTERVAL
+    this.#insertsUntilPrune -= 1
+    if (this.#insertsUntilPrune > 0) return
+    this.#insertsUntilPrune = PRUNE_INTERVAL
     await this.#database.run('DELETE FROM activity WHERE id <= (SELECT max(id) FROM activity) - $1::BIGINT', [
       MAX_LOG_ENTRIES,
     ])
   }
 
-  /** Marks the latest entry that the change undoes. If this entry was itself an undo, its change is in effect again. */
+  /**
+   * If the change reverts an earlier entry, marks that entry as undone. If that entry was itself an undo, the original
+   * entry loses its mark.
+   */
   async #markUndone({ connectionId, change }: TimedRecord, id: number): Promise<void> {
     const [undone] = await this.#database.run(
       `UPDATE activity SET undone_by = $1::BIGINT WHERE id = (
@@ -134,7 +139,7 @@ export class Activity {
   }
 
   async #read(filter: ActivityFilter) {
-    const { where, values } = conditionOf(filter)
+    const { where, values } = whereClauseOf(filter)
     const rows = await this.#database.run(
       `SELECT id::DOUBLE AS id, epoch_ms(time)::DOUBLE AS timeMs, connection, kind, action, object, before, after, error,
          command, undo, undone_by::DOUBLE AS undoneBy, count(*) OVER ()::DOUBLE AS matchCount,
@@ -161,7 +166,7 @@ const SHOW_CONDITIONS: Readonly<Record<ActivityFilter['show'], string>> = {
   failed: 'error IS NOT NULL',
 }
 
-function conditionOf({ connectionId, search, sinceMs }: ActivityFilter): {
+function whereClauseOf({ connectionId, search, sinceMs }: ActivityFilter): {
   readonly where: string
   readonly values: SqlValue[]
 } {

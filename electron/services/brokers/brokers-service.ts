@@ -57,7 +57,7 @@ export function createBrokersService(access: ClusterAccess, watches: ClusterWatc
           controllerId,
           brokers: cluster.brokers.map((broker): Broker => {
             const dirs = dirsByBroker.get(broker.brokerId)
-            const isKnown = dirs !== undefined && dirs.error === null
+            const hasLogDirs = dirs !== undefined && dirs.error === null
             return {
               id: broker.brokerId,
               host: broker.host,
@@ -66,9 +66,11 @@ export function createBrokersService(access: ClusterAccess, watches: ClusterWatc
               isController: broker.brokerId === controllerId,
               isFenced: broker.isFenced,
               ...(counts.byBroker.get(broker.brokerId) ?? NO_REPLICAS),
-              sizeBytes: isKnown ? dirs.replicas.reduce((sum, replica) => sum + replica.sizeBytes, 0) : null,
-              diskTotalBytes: isKnown && dirs.totalBytes >= 0 ? dirs.totalBytes : null,
-              diskUsableBytes: isKnown && dirs.usableBytes >= 0 ? dirs.usableBytes : null,
+              sizeBytes: hasLogDirs
+                ? dirs.replicas.reduce((sum, replica) => sum + replica.sizeBytes, 0)
+                : null,
+              diskTotalBytes: hasLogDirs && dirs.totalBytes >= 0 ? dirs.totalBytes : null,
+              diskUsableBytes: hasLogDirs && dirs.usableBytes >= 0 ? dirs.usableBytes : null,
               logDirError: frozenIds.has(broker.brokerId)
                 ? 'The broker is frozen and does not respond.'
                 : rowError(dirs?.error ?? null),
@@ -98,13 +100,13 @@ export function createBrokersService(access: ClusterAccess, watches: ClusterWatc
   }
 }
 
-/** The user types this text on a protected connection, because the change affects several objects. */
+/** The text that the user types to confirm an election, which has no single resource name. */
 const PREFERRED_LEADERS = 'preferred leaders'
 
 /** If a broker does not respond within this time, its size is shown as unknown. */
 const LOG_DIRS_TIMEOUT_MS = 4_000
 
-/** The timeout is short, because the UI repeats the request. */
+/** The timeout is short, because the UI polls this query. */
 const QUORUM_TIMEOUT_MS = 3_000
 
 const NO_REPLICAS = { partitionCount: 0, leaderCount: 0, outOfSyncCount: 0 }

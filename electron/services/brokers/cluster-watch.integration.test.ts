@@ -70,7 +70,7 @@ afterAll(async () => {
 const partitions = () => map?.topics.find(({ name }) => name === TOPIC)?.partitions ?? []
 const isInSync = () => partitions().every(({ inSync }) => inSync.length === 3)
 
-describe('the watch of a cluster', () => {
+describe('ClusterWatch', () => {
   it('shows a killed broker, and the new leaders after the election', async () => {
     await expect.poll(() => partitions().length).toBe(6)
     await cluster.supervisor.act(2, 'kill')
@@ -122,7 +122,7 @@ describe('the watch of a cluster', () => {
     await expect.poll(isInSync).toBe(true)
   })
 
-  it('sends stored and earlier events to a new reader', async () => {
+  it('sends a new subscriber the events of earlier app runs, then those of this run', async () => {
     const sequences: number[] = []
     for await (const { sequence } of watches.events(LOCAL_CONNECTION_ID, context.signal)) {
       sequences.push(sequence)

@@ -1,6 +1,6 @@
 /**
  * Polls the metadata of one cluster while the UI watches it or its events are recorded. Each snapshot is compared with
- * the previous one, and the differences become events. It sends requests to one broker at a time, and skips brokers
+ * the previous one, and the differences become events. Each poll goes to a single broker, and skips brokers
  * that are down according to the supervisor.
  */
 import type { KafkaClient } from '#broker'
@@ -25,15 +25,18 @@ const POLL_PAUSE_FACTOR = 10
 const RECORDING_INTERVAL_MS = 2_000
 const RECORDING_PAUSE_FACTOR = 50
 
-/** Polling is faster after a local node starts or stops. This sets the precision of the measured downtime. */
+/**
+ * Polling is faster after a local node starts or stops, because the interval limits the precision of measured
+ * downtimes.
+ */
 const FAILURE_INTERVAL_MS = 100
 const FAILURE_PAUSE_FACTOR = 3
 const FAILURE_PERIOD_MS = 15_000
 
-/** Interval at which the coordinators of the groups are read. */
+/** How often the coordinator of each group is looked up. */
 const GROUPS_INTERVAL_MS = 5_000
 
-/** Timeout of a poll. The next poll uses another broker. */
+/** Timeout of a poll. After a timeout, the next poll uses another broker. */
 const POLL_TIMEOUT_MS = 1_500
 
 /**
@@ -58,7 +61,7 @@ export class ClusterWatch {
   #nextSequence = 1
   /** The cluster's metadata. */
   #snapshot: ClusterSnapshot | null = null
-  /** The metadata with the node states of the supervisor. */
+  /** The same metadata, with brokers also marked as down if the supervisor knows that they have failed. */
   #publishedSnapshot: ClusterSnapshot | null = null
   /** The published snapshot as text, without the time. Used to detect changes. */
   #publishedText = ''
@@ -66,20 +69,23 @@ export class ClusterWatch {
   #hasJustRecovered = false
   #error: string | null = null
   #nodeStates = new Map<number, WatchedNode>()
-  /** Nodes that stopped before they had transferred leadership. A node is removed when it runs again. */
+  /**
+   * Nodes that were killed, frozen or crashed, and so could not hand over their leadership. A node is removed when it
+   * runs again.
+   */
   readonly #unavailable = new Set<number>()
   #pollingAbort: AbortController | null = null
   /** Ends the current pause, so that the next poll starts immediately. */
   #pause = new AbortController()
   #recorder: ((event: ClusterEvent) => void) | null = null
   /** Until this time, the cluster is polled more often. */
-  #failureUntilMs = 0
+  #fastPollingUntilMs = 0
   #cancelLinger: () => void = () => {}
   #stoppedAtMs: number | null = null
   /** The broker that responded to the last poll. */
-  #broker: number | 'any' = 'any'
+  #polledBroker: number | 'any' = 'any'
 
-  /** Null for a remote cluster, which can have many groups. */
+  /** Tracks coordinator moves. Null for a remote cluster, which can have too many groups to track. */
   readonly #groups: MovedGroups | null
   #groupsDueMs = 0
 
@@ -186,7 +192,7 @@ export class ClusterWatch {
   }
 
   #pauseMs(pollMs: number): number {
-    if (this.#options.clock.monotonicMs() < this.#failureUntilMs)
+    if (this.#options.clock.monotonicMs() < this.#fastPollingUntilMs)
       return Math.max(FAILURE_INTERVAL_MS, pollMs * FAILURE_PAUSE_FACTOR)
     if (!this.#isWatched) return Math.max(RECORDING_INTERVAL_MS, pollMs * RECORDING_PAUSE_FACTOR)
     return this.#error === null ? Math.max(POLL_INTERVAL_MS, pollMs * POLL_PAUSE_FACTOR) : POLL_INTERVAL_MS
@@ -197,7 +203,7 @@ export class ClusterWatch {
     try {
       const { admin } = this.#options.client()
       const placement = await admin.describePlacement({
-        broker: this.#broker,
+        broker: this.#polledBroker,
         timeoutMs: POLL_TIMEOUT_MS,
         signal,
       })
@@ -210,7 +216,8 @@ export class ClusterWatch {
       const available = snapshot.brokers
         .filter(({ id, isDown }) => !isDown && !downNodes.has(id))
         .map(({ id }) => id)
-      if (this.#broker === 'any' || !available.includes(this.#broker)) this.#broker = available[0] ?? 'any'
+      if (this.#polledBroker === 'any' || !available.includes(this.#polledBroker))
+        this.#polledBroker = available[0] ?? 'any'
     } catch (error) {
       if (signal.aborted) return
       this.#selectNextBroker()
@@ -227,12 +234,12 @@ export class ClusterWatch {
     const ids = (this.#snapshot?.brokers ?? [])
       .filter(({ id, isDown }) => !isDown && !downNodes.has(id))
       .map(({ id }) => id)
-    const failedBroker = this.#broker
-    this.#broker =
+    const failedBroker = this.#polledBroker
+    this.#polledBroker =
       (failedBroker === 'any' ? ids[0] : (ids.find((id) => id > failedBroker) ?? ids[0])) ?? 'any'
   }
 
-  /** Brokers that do not run or are cut off, according to the supervisor. */
+  /** Brokers that are not running or are isolated by a network partition, according to the supervisor. */
   #downNodes(): ReadonlySet<number> {
     const nodes = this.#options.nodes?.read() ?? []
     return new Set(
@@ -250,10 +257,10 @@ export class ClusterWatch {
     if (this.#pollingAbort !== null) void this.#groups?.follow(changes, this.#pollingAbort.signal)
   }
 
-  /** Reads the coordinators of the groups while the cluster has no failure. */
+  /** Refreshes the known group coordinators, except shortly after a node has changed state. */
   #refreshGroups(signal: AbortSignal): void {
     const nowMs = this.#options.clock.monotonicMs()
-    if (nowMs < this.#groupsDueMs || nowMs < this.#failureUntilMs + GROUPS_INTERVAL_MS) return
+    if (nowMs < this.#groupsDueMs || nowMs < this.#fastPollingUntilMs + GROUPS_INTERVAL_MS) return
     this.#groupsDueMs = nowMs + GROUPS_INTERVAL_MS
     void this.#groups?.refresh(signal)
   }
@@ -269,7 +276,7 @@ export class ClusterWatch {
     }
     const recoveries = this.#outages.record(newSnapshot)
     for (const change of withDowntimes(changes, recoveries)) this.#emit(change, snapshot.atMs)
-    if (this.#broker !== 'any' && this.#downNodes().has(this.#broker)) this.#selectNextBroker()
+    if (this.#polledBroker !== 'any' && this.#downNodes().has(this.#polledBroker)) this.#selectNextBroker()
     const text = JSON.stringify([newSnapshot.brokers, newSnapshot.topics])
     const isSame = text === this.#publishedText
     this.#publishedSnapshot = newSnapshot
@@ -279,7 +286,10 @@ export class ClusterWatch {
     for (const listener of this.#mapListeners) listener()
   }
 
-  /** The supervisor knows about a failed node before the session of the node expires in the cluster. */
+  /**
+   * Reads the supervisor's node states. They show a failure sooner than the metadata, which waits for the session
+   * timeout.
+   */
   #readNodes(): void {
     const nodes = this.#options.nodes?.read() ?? []
     const atMs = this.#options.clock.nowMs()
@@ -294,7 +304,7 @@ export class ClusterWatch {
     }
     this.#nodeStates = new Map(nodes.map((node) => [node.id, node]))
     if (!isChanged) return
-    this.#failureUntilMs = this.#options.clock.monotonicMs() + FAILURE_PERIOD_MS
+    this.#fastPollingUntilMs = this.#options.clock.monotonicMs() + FAILURE_PERIOD_MS
     this.#pause.abort()
     if (this.#snapshot === null) return
     this.#snapshot = { ...this.#snapshot, atMs }
@@ -315,8 +325,8 @@ function isNodeUnavailable({ state, isKilled }: WatchedNode): boolean {
 }
 
 /**
- * Adds the time without a leader to elections. A partition that recovered without an election gets a separate
- * event.
+ * Adds to each leader change how long the partition was leaderless. A partition that recovered without an election gets
+ * a separate event.
  */
 function withDowntimes(
   changes: readonly ClusterChange[],

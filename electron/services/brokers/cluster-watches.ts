@@ -25,15 +25,16 @@ export class ClusterWatches {
   readonly #watches = new Map<ConnectionId, ClusterWatch>()
   /** The events of the local cluster from earlier runs of the app. */
   readonly #earlierEvents: Promise<readonly ClusterEvent[]>
-  #stopWaiting: () => void = () => {}
+  #unsubscribeFromNodes: () => void = () => {}
 
   constructor(options: ClusterWatchesOptions) {
     this.#options = options
     this.#earlierEvents = options.eventStore?.load() ?? Promise.resolve([])
-    this.#stopWaiting = options.localNodes?.onChange(() => this.#recordLocalEvents()) ?? this.#stopWaiting
+    this.#unsubscribeFromNodes =
+      options.localNodes?.onChange(() => this.#recordLocalEvents()) ?? this.#unsubscribeFromNodes
   }
 
-  /** The node states of the supervisor; empty for a remote cluster. */
+  /** The node states that the supervisor reports; empty for a remote cluster. */
   nodes(connectionId: ConnectionId): readonly WatchedNode[] {
     return connectionId === LOCAL_CONNECTION_ID ? (this.#options.localNodes?.read() ?? []) : []
   }
@@ -60,16 +61,16 @@ export class ClusterWatches {
   }
 
   dispose(): void {
-    this.#stopWaiting()
+    this.#unsubscribeFromNodes()
     for (const watch of this.#watches.values()) watch.dispose()
     this.#watches.clear()
   }
 
-  /** Starts when the first node of the local cluster starts. */
+  /** Starts recording events as soon as the local cluster has a node. */
   #recordLocalEvents(): void {
     const { localNodes, eventStore } = this.#options
     if (eventStore === undefined || localNodes?.read().length === 0) return
-    this.#stopWaiting()
+    this.#unsubscribeFromNodes()
     this.#watchFor(LOCAL_CONNECTION_ID).record((event) => eventStore.add(event))
   }
 

@@ -58,7 +58,7 @@ describe('compareSnapshots', () => {
   })
 })
 
-describe('the time without a leader', () => {
+describe('a partition outage', () => {
   it('starts when the leader is down and ends with a new leader', () => {
     const outages = new Outages()
     expect(outages.record(snapshot(partitionLedBy(1, [1, 2]), { atMs: 100 }))).toEqual([])

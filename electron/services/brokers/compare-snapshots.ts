@@ -63,14 +63,14 @@ function compareBrokers(
   previousBrokers: readonly MapBroker[],
   currentBrokers: readonly MapBroker[],
 ): ClusterChange[] {
-  const wasUp = new Set(previousBrokers.filter(({ isDown }) => !isDown).map(({ id }) => id))
-  const isUp = new Set(currentBrokers.filter(({ isDown }) => !isDown).map(({ id }) => id))
+  const previousLiveIds = new Set(previousBrokers.filter(({ isDown }) => !isDown).map(({ id }) => id))
+  const currentLiveIds = new Set(currentBrokers.filter(({ isDown }) => !isDown).map(({ id }) => id))
   return [
-    ...[...wasUp]
-      .filter((id) => !isUp.has(id))
+    ...[...previousLiveIds]
+      .filter((id) => !currentLiveIds.has(id))
       .map((brokerId): ClusterChange => ({ kind: 'broker', brokerId, change: 'fenced' })),
-    ...[...isUp]
-      .filter((id) => !wasUp.has(id))
+    ...[...currentLiveIds]
+      .filter((id) => !previousLiveIds.has(id))
       .map((brokerId): ClusterChange => ({ kind: 'broker', brokerId, change: 'unfenced' })),
   ]
 }

@@ -31,7 +31,7 @@ afterEach(async () => {
 })
 
 describe('EventStore', () => {
-  it('returns the events of an earlier run, with sequence numbers up to 0', async () => {
+  it('returns the events of an earlier run, renumbered so that the last one has sequence 0', async () => {
     const first = openStore()
     first.add(killedEvent(1))
     first.add(killedEvent(2))

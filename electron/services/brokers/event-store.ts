@@ -1,12 +1,15 @@
-/** Stores the events of the local cluster on disk. Recording never fails and never delays the cluster. */
+/**
+ * Stores the events of the local cluster on disk. Events are written in the background, and write errors are only
+ * logged.
+ */
 import { describeError, type Logger } from '#broker/base/logger'
 import { ClusterEvent, MAX_KEPT_EVENTS } from '#contract/cluster-map'
 import type { Database } from '../../store/database.ts'
 
-/** Table of the events. Later events have higher row ids. */
+/** SQL that creates the events table. Later events have higher row ids. */
 export const EVENTS_SCHEMA = 'CREATE TABLE IF NOT EXISTS local_events (event VARCHAR);'
 
-/** Maximum number of events that wait for the database. The oldest events are dropped first. */
+/** Maximum number of events in the write queue. The oldest events are dropped first. */
 const MAX_PENDING = MAX_KEPT_EVENTS
 
 export class EventStore {
@@ -29,8 +32,8 @@ export class EventStore {
   }
 
   /**
-   * Returns the last events, oldest first. The sequence numbers end at 0. Returns nothing if the database
-   * fails.
+   * Returns the last events, oldest first. They are renumbered to end at 0, so that they sort before the events of this
+   * run. Returns nothing if the database fails.
    */
   async load(): Promise<readonly ClusterEvent[]> {
     try {
@@ -40,7 +43,7 @@ export class EventStore {
       return rows
         .flatMap((row, index) => {
           const { success, data } = ClusterEvent.safeParse(JSON.parse(String(row['event'])))
-          return success ? [{ ...data, sequence: 0 - index }] : [] // written by an earlier version
+          return success ? [{ ...data, sequence: 0 - index }] : [] // skips events in an older format
         })
         .toReversed()
     } catch (error) {
@@ -49,13 +52,13 @@ export class EventStore {
     }
   }
 
-  /** Waits for pending events. */
+  /** Waits until all queued events are written. */
   async close(): Promise<void> {
     await this.#pendingWrite
   }
 
   async #writeAll(): Promise<void> {
-    // The events of one check arrive together, and are stored together.
+    // Yields once, so that all events of one poll are written in one batch.
     await Promise.resolve()
     while (this.#pending.length > 0) {
       const events = this.#pending

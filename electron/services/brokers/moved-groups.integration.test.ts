@@ -1,4 +1,4 @@
-/** The coordinator of a group fails. */
+/** Tests `MovedGroups` with a real cluster in which a group's coordinator is killed. */
 import { afterAll, beforeAll, expect, it } from 'vitest'
 import { KafkaClient, type RunningCluster, startCluster, systemRuntime } from '#broker'
 import type { ClusterChange } from '#contract/cluster-map'

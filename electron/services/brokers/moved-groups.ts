@@ -9,8 +9,8 @@ const OFFSETS_TOPIC = '__consumer_offsets'
 const CHECK_INTERVAL_MS = 200
 const CHECK_TIMEOUT_MS = 1_500
 
-/** A new coordinator must respond within this time. */
-const LIMIT_MS = 15_000
+/** How long `follow` waits for a new coordinator to respond. */
+const FOLLOW_TIMEOUT_MS = 15_000
 
 /** Maximum number of observed groups. */
 const MAX_GROUPS = 20
@@ -25,7 +25,7 @@ export interface MovedGroupsOptions {
 
 export class MovedGroups {
   readonly #options: MovedGroupsOptions
-  /** The coordinators of groups with members. */
+  /** The coordinator's broker id for each non-empty group. */
   #coordinators = new Map<string, number>()
 
   constructor(options: MovedGroupsOptions) {
@@ -33,8 +33,8 @@ export class MovedGroups {
   }
 
   /**
-   * Reads the current coordinators. Keeps the previous ones if a broker does not respond. Do not call it after a failure
-   * until `follow` has ended.
+   * Reads the current coordinators. Keeps the previous ones if a broker does not respond. After a broker failure, wait
+   * for `follow` to finish first, or the move would go unreported.
    */
   async refresh(signal: AbortSignal): Promise<void> {
     const call = { signal, timeoutMs: CHECK_TIMEOUT_MS }
@@ -65,11 +65,11 @@ export class MovedGroups {
       ),
     )
     const { clock, onMoved } = this.#options
-    const limitMs = clock.monotonicMs() + LIMIT_MS
+    const deadlineMs = clock.monotonicMs() + FOLLOW_TIMEOUT_MS
     const pendingGroups = new Map(
       [...this.#coordinators].filter(([, brokerId]) => formerLeaderIds.has(brokerId)),
     )
-    while (pendingGroups.size > 0 && !signal.aborted && clock.monotonicMs() < limitMs) {
+    while (pendingGroups.size > 0 && !signal.aborted && clock.monotonicMs() < deadlineMs) {
       const call = { signal, timeoutMs: CHECK_TIMEOUT_MS }
       const admin = this.#admin()
       if (admin === null) return
@@ -78,7 +78,7 @@ export class MovedGroups {
         const from = pendingGroups.get(groupId)
         if (error !== null || from === undefined) continue
         pendingGroups.delete(groupId)
-        // Several elections can follow one failure.
+        // One failure can cause several `follow` calls. Report each move only once.
         if (from === to || this.#coordinators.get(groupId) !== from) continue
         this.#coordinators.set(groupId, to)
         onMoved({ kind: 'coordinator', groupId, from, to })

@@ -8,7 +8,7 @@ import type { ClusterSnapshot } from './compare-snapshots.ts'
 type RecoveredPartition = Extract<ClusterChange, { readonly kind: 'available' }>
 
 export class Outages {
-  readonly #sinceByPartition = new Map<string, number>()
+  readonly #leaderlessSinceMs = new Map<string, number>()
   #sinceMs = 0
   #untilMs: number | null = null
   #longestMs = 0
@@ -21,12 +21,12 @@ export class Outages {
       sinceMs: this.#sinceMs,
       untilMs: this.#untilMs,
       partitionCount: this.#partitionCount,
-      openCount: this.#sinceByPartition.size,
+      openCount: this.#leaderlessSinceMs.size,
       longestMs: this.#longestMs,
     }
   }
 
-  /** Returns the partitions that have a leader again since the previous snapshot. */
+  /** Returns the partitions that have regained a leader since the previous snapshot. */
   record(snapshot: ClusterSnapshot): RecoveredPartition[] {
     const downBrokers = new Set(snapshot.brokers.filter(({ isDown }) => isDown).map(({ id }) => id))
     const partitionKeys = new Set<string>()
@@ -34,9 +34,9 @@ export class Outages {
     for (const { name, partitions } of snapshot.topics) {
       for (const { partition, leaderId } of partitions) {
         const hasLeader = leaderId >= 0 && !downBrokers.has(leaderId)
-        if (hasLeader && this.#sinceByPartition.size === 0) continue // usually, no partition is without a leader
+        if (hasLeader && this.#leaderlessSinceMs.size === 0) continue // fast path: there is no outage
         const key = `${name}/${partition}`
-        const sinceMs = this.#sinceByPartition.get(key)
+        const sinceMs = this.#leaderlessSinceMs.get(key)
         partitionKeys.add(key)
         if (!hasLeader && sinceMs === undefined) this.#addPartition(key, snapshot.atMs)
         if (!hasLeader || sinceMs === undefined) continue
@@ -44,26 +44,26 @@ export class Outages {
         changes.push({ kind: 'available', topic: name, partition, afterMs })
       }
     }
-    for (const key of this.#sinceByPartition.keys())
-      if (!partitionKeys.has(key)) this.#sinceByPartition.delete(key)
-    if (this.#sinceByPartition.size === 0 && this.#partitionCount > 0) this.#untilMs ??= snapshot.atMs
+    for (const key of this.#leaderlessSinceMs.keys())
+      if (!partitionKeys.has(key)) this.#leaderlessSinceMs.delete(key)
+    if (this.#leaderlessSinceMs.size === 0 && this.#partitionCount > 0) this.#untilMs ??= snapshot.atMs
     return changes
   }
 
   #addPartition(key: string, atMs: number): void {
-    if (this.#sinceByPartition.size === 0) {
+    if (this.#leaderlessSinceMs.size === 0) {
       this.#sinceMs = atMs
       this.#untilMs = null
       this.#longestMs = 0
       this.#partitionCount = 0
     }
-    this.#sinceByPartition.set(key, atMs)
+    this.#leaderlessSinceMs.set(key, atMs)
     this.#partitionCount += 1
   }
 
   #removePartition(key: string, times: { readonly sinceMs: number; readonly atMs: number }): number {
     const afterMs = Math.max(0, times.atMs - times.sinceMs)
-    this.#sinceByPartition.delete(key)
+    this.#leaderlessSinceMs.delete(key)
     this.#longestMs = Math.max(this.#longestMs, afterMs)
     return afterMs
   }

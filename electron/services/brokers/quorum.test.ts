@@ -37,7 +37,7 @@ describe('the metadata quorum', () => {
 })
 
 describe('a failed request for the quorum', () => {
-  it('reports a missing leader if no controller responds, and is not retried', () => {
+  it('becomes a non-retriable "no leader" error if no controller responds', () => {
     const error = toQuorumError(new KafkaError('REQUEST_TIMED_OUT'))
     expect(error).toBeInstanceOf(AppError)
     expect(error).toMatchObject({ code: 'timeout', isRetriable: false })

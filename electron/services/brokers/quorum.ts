@@ -43,7 +43,7 @@ export function toQuorumError(error: unknown): unknown {
     )
   }
   if (!NO_RESPONSE.has(error.errorName)) return error
-  // The error is not retriable, because the UI shows the message and repeats the request regularly.
+  // Not marked as retriable: the UI should show the message at once, and it polls the quorum anyway.
   return new AppError(
     'timeout',
     'The controller does not respond: the quorum has no leader, or the brokers cannot reach it.',

@@ -1,4 +1,4 @@
-/** Reads the active controller for a summary. */
+/** Finds the active controller for the cluster summary. */
 import { type KafkaClient, KafkaError } from '#broker'
 
 /**
@@ -17,7 +17,7 @@ export async function readController(
   try {
     return await admin.findController({ timeoutMs: CONTROLLER_TIMEOUT_MS, signal })
   } catch (error) {
-    // An aborted signal also rejects the other requests of the summary.
+    // An abort need not be rethrown here: the summary's other requests reject with it.
     if (signal.aborted || error instanceof KafkaError) return null
     throw error
   }

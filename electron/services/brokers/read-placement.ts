@@ -23,15 +23,15 @@ export async function readPlacement(
   const available = nodes
     .filter(({ role, state, isCutOff }) => role !== 'controller' && state === 'running' && !isCutOff)
     .map(({ id }) => id)
-  let last: unknown
+  let lastError: unknown
   for (const [attempt, timeoutMs] of ATTEMPT_TIMEOUTS_MS.entries()) {
     try {
       return await admin.describePlacement({ broker: available[attempt] ?? 'any', timeoutMs, signal })
     } catch (error) {
       signal.throwIfAborted()
       if (!(error instanceof KafkaError) || !error.isRetriable) throw error
-      last = error
+      lastError = error
     }
   }
-  throw last
+  throw lastError
 }

@@ -33,12 +33,12 @@ async function describeAll(
   changes: readonly AclChange[],
   context: ChangeContext,
 ): Promise<readonly ChangeText[]> {
-  const existing = await readKeys(context)
+  const existing = await readAclKeys(context)
   return changes.map((change) => describeOne(change, existing, context))
 }
 
 /** Returns the keys of all ACLs, or the reason why they cannot be read. */
-async function readKeys({ client, signal }: ChangeContext): Promise<ReadonlySet<string> | string> {
+async function readAclKeys({ client, signal }: ChangeContext): Promise<ReadonlySet<string> | string> {
   const acls = await readOrExplain('Reading the ACLs', client.admin.describeAcls({ signal }), signal)
   return typeof acls === 'string' ? acls : new Set(acls.flatMap((acl) => fromKafkaAcl(acl) ?? []).map(aclKey))
 }
@@ -73,6 +73,6 @@ function problemOf(isCreation: boolean, exists: boolean): string | null {
 
 function consequenceOf(isCreation: boolean, { permission }: Acl): string {
   if (permission === 'DENY')
-    return isCreation ? 'Takes precedence over every Allow ACL.' : 'ACLs that allow it apply again.'
+    return isCreation ? 'Takes precedence over every Allow ACL.' : 'Matching Allow ACLs take effect again.'
   return isCreation ? 'Applies immediately.' : 'Clients that need this ACL fail immediately.'
 }

@@ -41,5 +41,5 @@ export const addPartitions: ChangeHandler<Extract<ClusterChange, { type: 'addPar
 
 function problemOf(topic: string, current: number | null, next: number): string | null {
   if (current === null) return `Topic ${topic} does not exist.`
-  return next > current ? null : `The topic already has ${current}. Partitions can only be added.`
+  return next > current ? null : `The partition count is already ${current}. Partitions can only be added.`
 }

@@ -7,7 +7,7 @@ import type { ClusterAddress } from '../cluster-access.ts'
 export interface ChangeContext {
   readonly client: KafkaClient
   readonly address: ClusterAddress
-  /** All changes of the call, in the order in which they are applied. */
+  /** All changes that are previewed or applied together, in the order in which they are applied. */
   readonly changes: readonly ClusterChange[]
   readonly clock: Clock
   readonly signal: AbortSignal
@@ -32,12 +32,12 @@ export interface ChangeText {
 }
 
 export interface ChangeHandler<Change extends ClusterChange> {
-  /** Returns a key that identifies the changed value. */
+  /** Returns a key for what the change modifies. Only one change per key can be staged. */
   readonly targetOf: (change: Change) => string
   /** Reads the current values. Returns one result for each change, in order. */
   readonly describe: (changes: readonly Change[], context: ChangeContext) => Promise<readonly ChangeText[]>
   /** Applies the change. Rejects with the error of the broker or registry. */
   readonly apply: (change: Change, context: ChangeContext) => Promise<void>
-  /** Reads the change that undoes an applied change. Without this function, `undo` of the description is used. */
+  /** Looks up the undo after the change was applied. If omitted, the `undo` from `describe` is used. */
   readonly findUndo?: (change: Change, context: ChangeContext) => Promise<ClusterChange | null>
 }

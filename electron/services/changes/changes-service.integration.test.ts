@@ -17,7 +17,7 @@ const context = () => ({ signal: new AbortController().signal })
 
 let cluster: RunningCluster
 let connections: ReturnType<typeof connectionsIn>
-let open: ConnectionId
+let unprotectedId: ConnectionId
 const log: ActivityRecord[] = []
 
 const createService = () =>
@@ -30,7 +30,7 @@ const createService = () =>
 beforeAll(async () => {
   cluster = await startCluster({ brokers: 1 })
   connections = connectionsIn(dataDirectory, (entry) => log.push(entry))
-  open = await saveConnection(connections, cluster.bootstrap, 'open')
+  unprotectedId = await saveConnection(connections, cluster.bootstrap, 'open')
 })
 beforeEach(() => void log.splice(0))
 afterAll(async () => {
@@ -40,7 +40,9 @@ afterAll(async () => {
 })
 
 async function createTopic(name: string): Promise<string> {
-  await connections.client(open).admin.createTopics([{ name, partitionCount: 1, replicationFactor: 1 }])
+  await connections
+    .client(unprotectedId)
+    .admin.createTopics([{ name, partitionCount: 1, replicationFactor: 1 }])
   return name
 }
 
@@ -66,7 +68,7 @@ describe('changes', () => {
       retention(topic, 'soon'),
       { type: 'addPartitions', topic: 'missing', partitionCount: 3 },
     ]
-    const previews = await createService().preview({ connectionId: open, changes }, context())
+    const previews = await createService().preview({ connectionId: unprotectedId, changes }, context())
     expect(previews).toMatchObject([
       { property: 'retention.ms', before: '604800000', after: '60000', isPermanent: true, problem: null },
       { before: '1', after: '3', problem: null },
@@ -83,7 +85,7 @@ describe('changes', () => {
     const topic = await createTopic('undone')
     const service = createService()
     const apply = (change: ClusterChange, expectedBefore?: string) =>
-      service.apply({ connectionId: open, changes: [{ change, expectedBefore }] }, context())
+      service.apply({ connectionId: unprotectedId, changes: [{ change, expectedBefore }] }, context())
     const [result] = await apply(retention(topic, '60000'))
     expect(result).toMatchObject({ state: 'done', error: null, undo: retention(topic, null) })
     expect(log).toMatchObject([
@@ -105,33 +107,36 @@ describe('changes', () => {
       { change: { type: 'deleteTopic', topic: kept } as const },
       { change: retention('undone', value) },
     ]
-    const failed = await service.apply({ connectionId: open, changes: changes('soon') }, context())
+    const failed = await service.apply({ connectionId: unprotectedId, changes: changes('soon') }, context())
     expect(failed.map(({ state }) => state)).toEqual(['skipped', 'failed'])
-    const worked = await service.apply({ connectionId: open, changes: changes('80000') }, context())
+    const worked = await service.apply({ connectionId: unprotectedId, changes: changes('80000') }, context())
     expect(worked.map(({ state }) => state)).toEqual(['done', 'done'])
     expect(log.map(({ action }) => action)).toEqual(['Change config', 'Change config', 'Delete topic'])
   })
 })
 
-describe('the plan', () => {
-  it('is kept after a restart, has one change for each target, and does not contain applied changes', async () => {
+describe('the list of staged changes', () => {
+  it('survives a restart, keeps one change per target, and drops changes once they are applied', async () => {
     const topic = await createTopic('staged')
     const first = retention(topic, '60000')
     const partitions: ClusterChange = { type: 'addPartitions', topic, partitionCount: 2 }
-    await createService().stage({ connectionId: open, changes: [first, partitions] }, context())
-    await createService().stage({ connectionId: open, changes: [retention(topic, '70000')] }, context())
-    await expect(planOf(open)).resolves.toEqual([retention(topic, '70000'), partitions])
-    await createService().apply({ connectionId: open, changes: [{ change: partitions }] }, context())
-    await expect(planOf(open)).resolves.toEqual([retention(topic, '70000')])
-    await createService().unstage(
-      { connectionId: open, targets: [`topicConfig/${topic}/retention.ms`] },
+    await createService().stage({ connectionId: unprotectedId, changes: [first, partitions] }, context())
+    await createService().stage(
+      { connectionId: unprotectedId, changes: [retention(topic, '70000')] },
       context(),
     )
-    await expect(planOf(open)).resolves.toEqual([])
+    await expect(planOf(unprotectedId)).resolves.toEqual([retention(topic, '70000'), partitions])
+    await createService().apply({ connectionId: unprotectedId, changes: [{ change: partitions }] }, context())
+    await expect(planOf(unprotectedId)).resolves.toEqual([retention(topic, '70000')])
+    await createService().unstage(
+      { connectionId: unprotectedId, targets: [`topicConfig/${topic}/retention.ms`] },
+      context(),
+    )
+    await expect(planOf(unprotectedId)).resolves.toEqual([])
   })
 })
 
-describe('the guard', () => {
+describe('write protection', () => {
   it.each([
     ['readOnly', 'guarded', 'read-only'],
     ['ask', undefined, 'confirmation-required'],

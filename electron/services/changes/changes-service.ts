@@ -171,25 +171,25 @@ async function applyAll(
 ): Promise<ChangeResult[]> {
   const texts = await describeAll(context)
   const results = new Map<number, ChangeResult>()
-  const isLast = (index: number) => {
+  const isDeletionAt = (index: number) => {
     const item = changes[index]
     return item !== undefined && isDeletion(item.change)
   }
-  const order = [...changes.keys()].sort((a, b) => Number(isLast(a)) - Number(isLast(b)))
-  const hasOthers = order.some((index) => !isLast(index))
+  const order = [...changes.keys()].sort((a, b) => Number(isDeletionAt(a)) - Number(isDeletionAt(b)))
+  const hasOthers = order.some((index) => !isDeletionAt(index))
   let haveOthersSucceeded = true
   for (const index of order) {
     const item = changes[index]
     const text = texts[index]
     if (item === undefined || text === undefined) continue
     const target = targetOf(item.change)
-    if (isLast(index) && hasOthers && !haveOthersSucceeded) {
+    if (isDeletionAt(index) && hasOthers && !haveOthersSucceeded) {
       const error = 'Not deleted, because another change failed.'
       results.set(index, { target, state: 'skipped', error, undo: null })
       continue
     }
     const error = await applyOne({ ...item, change: context.changes[index] ?? item.change }, text, context)
-    if (!isLast(index) && error !== null) haveOthersSucceeded = false
+    if (!isDeletionAt(index) && error !== null) haveOthersSucceeded = false
     const undo = error === null ? await undoOf(item.change, text, context) : null
     access.record({
       connectionId,
@@ -219,7 +219,7 @@ async function applyOne(
   context: ChangeContext,
 ): Promise<string | null> {
   if (problem !== null) return problem
-  // Ignore the number of records of a topic, because it always changes.
+  // A topic deletion skips the conflict check: its `before` is the record count, which changes constantly.
   if (change.type !== 'deleteTopic' && expectedBefore !== undefined && expectedBefore !== before)
     return `Changed by another user to ${before ?? 'nothing'}. Check the change and apply it again.`
   try {

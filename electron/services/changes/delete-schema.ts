@@ -8,7 +8,7 @@ import { curlCommand, describeEach, registryOf } from './registry-change.ts'
 
 type DeleteSchema = Extract<ClusterChange, { type: 'deleteSchema' }>
 
-/** Maximum number of parallel requests for the schemas that refer to a version. */
+/** Maximum number of parallel `referencedby` requests. */
 const MAX_PARALLEL_REQUESTS = 8
 
 export const deleteSchema: ChangeHandler<DeleteSchema> = {
@@ -50,8 +50,8 @@ async function readVersions(
     registry.versionNumbers(subject, { withDeleted: false, signal }),
     registry.versionNumbers(subject, { withDeleted: true, signal }),
   ])
-  const possible = isPermanent ? all.filter((number) => !active.includes(number)) : active
-  const versions = version === null ? possible : possible.filter((number) => number === version)
+  const deletable = isPermanent ? all.filter((number) => !active.includes(number)) : active
+  const versions = version === null ? deletable : deletable.filter((number) => number === version)
   const canRestore = !isPermanent && versions.length > 0 && versions.length <= MAX_RESTORED_VERSIONS
   return {
     before: versions.join(', '),
@@ -72,11 +72,11 @@ async function findReferences(
   },
 ): Promise<string | null> {
   const { subject, versions, signal } = wanted
-  const users = await inParallel(versions, MAX_PARALLEL_REQUESTS, async (version) => ({
+  const referencesByVersion = await inParallel(versions, MAX_PARALLEL_REQUESTS, async (version) => ({
     version,
     ids: await registry.referencingIds(subject, version, signal),
   }))
-  const referencedVersion = users.find(({ ids }) => ids.length > 0)
+  const referencedVersion = referencesByVersion.find(({ ids }) => ids.length > 0)
   return referencedVersion === undefined
     ? null
     : `Other schemas refer to version ${referencedVersion.version}: ${referencedVersion.ids.map((id) => `id ${id}`).join(', ')}.`

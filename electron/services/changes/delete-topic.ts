@@ -34,20 +34,23 @@ export const deleteTopic: ChangeHandler<Extract<ClusterChange, { type: 'deleteTo
   },
 }
 
-/** Returns the number of offsets in each topic. Omits topics with partitions that cannot be read. */
+/**
+ * Estimates the record count of each topic from its start and end offsets. Omits topics with partitions that cannot be
+ * read.
+ */
 async function countRecords(
   client: KafkaClient,
   topics: readonly TopicMetadata[],
   signal: AbortSignal,
 ): Promise<ReadonlyMap<string, number>> {
-  const at = (timestampMs: number) =>
+  const queriesAt = (timestampMs: number) =>
     topics.flatMap(({ name, partitions }) =>
       partitions.map(({ partition }) => ({ topic: name, partition, timestampMs })),
     )
   const options = { signal, timeoutMs: STATS_TIMEOUT_MS }
   const [starts, ends] = await Promise.all([
-    client.admin.listOffsets(at(EARLIEST), options),
-    client.admin.listOffsets(at(LATEST), options),
+    client.admin.listOffsets(queriesAt(EARLIEST), options),
+    client.admin.listOffsets(queriesAt(LATEST), options),
   ])
   const counts = new Map<string, number>()
   for (const [index, end] of ends.entries()) {

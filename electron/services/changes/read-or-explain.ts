@@ -1,7 +1,9 @@
 import { describeError } from '#broker/base/logger'
 import { toAppError } from '../cluster-access.ts'
 
-/** Returns the current values, or the reason why they cannot be read. The other changes of a plan stay usable. */
+/**
+ * Returns the result of `reading`, or its error as a message, so that one failed read does not block the other changes.
+ */
 export async function readOrExplain<Values extends object>(
   activity: string,
   reading: Promise<Values>,

@@ -31,7 +31,7 @@ export const registerSchema: ChangeHandler<RegisterSchema> = {
   apply: async (change, context) => {
     await registryOf(context).client.request(z.unknown(), { ...requestOf(change), signal: context.signal })
   },
-  // Another client may have added a version in the meantime.
+  // Looks up the actual version number, because another client might have added a version since the preview.
   findUndo: async ({ subject, schema }, context) => {
     const { version } = await registryOf(context).client.request(SameVersion, {
       method: 'POST',
@@ -88,5 +88,5 @@ async function problemOf(
   const result = await orNull(client.request(Compatibility, { ...request, path }))
   if (result === null || result.is_compatible) return null
   const [reason = 'the registry gives no reason'] = result.messages ?? []
-  return `The schema breaks the compatibility of the subject: ${reason}`
+  return `The schema violates the subject's compatibility level: ${reason}`
 }

@@ -1,4 +1,4 @@
-/** Shared by the changes of the schema registry. */
+/** Code that the handlers of schema registry changes share. */
 import { AppError } from '#contract/errors'
 import type { SchemaText } from '#contract/schemas'
 import { shellCommand } from '#contract/shell-command'
@@ -11,7 +11,7 @@ import type { ChangeContext, ChangeText } from './change-handler.ts'
 /** Maximum number of changes that are described in parallel. */
 const MAX_PARALLEL_CHANGES = 8
 
-/** @throws AppError unsupported without a registry. */
+/** @throws AppError `unsupported` if the connection has no schema registry. */
 export function registryOf({ address, clock }: ChangeContext): RegistryReader {
   if (address.schemaRegistry === null)
     throw new AppError(

@@ -1,4 +1,4 @@
-/** Registers deleted versions of a subject again. The registry finds the same schema and uses its id. */
+/** Registers deleted versions of a subject again. The registry recognizes each schema and reuses its id. */
 import { z } from 'zod'
 import type { ClusterChange } from '#contract/changes'
 import { subjectPath } from '../registry-reader.ts'

@@ -54,7 +54,7 @@ afterAll(async () => {
   fs.rmSync(dataDirectory, { recursive: true, force: true })
 })
 
-/** Registers a record with these fields of type `int`. */
+/** Returns a change that registers an Avro record schema with these `int` fields. */
 const register = (subject: string, fields: readonly string[]): ClusterChange => {
   const text = JSON.stringify({
     type: 'record',
@@ -94,7 +94,7 @@ describe('changes of the schema registry', () => {
     await expect(versionsOf(subject)).resolves.toEqual([2])
   })
 
-  it('say why a schema is incompatible, until the level of the subject changes', async () => {
+  it('explain why a schema is incompatible, and accept it after the compatibility level is relaxed', async () => {
     const subject = 'carts-value'
     await apply(register(subject, ['id']))
     const next = register(subject, ['id', 'total'])
@@ -117,7 +117,7 @@ describe('changes of the schema registry', () => {
     ])
   })
 
-  it('make a subject read-only, and keep versions that other schemas use', async () => {
+  it('make a subject read-only, and refuse to delete versions that other schemas reference', async () => {
     const subject = 'address'
     await apply(register(subject, ['zip']))
     const references = [{ name: 'Order', subject, version: 1 }]

@@ -39,7 +39,7 @@ export const schemaCompatibility: ChangeHandler<SchemaCompatibility> = {
       ...requestOf(change),
       signal: context.signal,
     })
-    // A subject without a level of its own already uses the default.
+    // Ignore a 404 when removing the level: the subject already uses the default.
     await (change.level === null ? orNull(request) : request)
   },
 }

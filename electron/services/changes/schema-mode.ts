@@ -52,7 +52,7 @@ export const schemaMode: ChangeHandler<SchemaMode> = {
       ...requestOf(change),
       signal: context.signal,
     })
-    // A subject without a mode of its own already uses the default.
+    // Ignore a 404 when removing the mode: the subject already uses the default.
     await (change.mode === null ? orNull(request) : request)
   },
 }

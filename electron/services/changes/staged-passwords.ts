@@ -2,7 +2,10 @@ import type { ClusterChange } from '#contract/changes'
 import type { ConnectionId } from '#contract/values'
 import { setPassword } from './user-changes.ts'
 
-/** Keeps the passwords of staged changes in memory, because plans are saved on disk and sent to the UI. */
+/**
+ * Keeps the passwords of staged changes in memory only. The rest of each staged change is saved on disk and sent to the
+ * UI.
+ */
 export class StagedPasswords {
   /** At most one entry for each staged change. */
   readonly #passwords = new Map<string, string>()

@@ -62,7 +62,7 @@ async function describeOne(
   }
 }
 
-/** Asks the broker to validate the value, including its policies. */
+/** Sends the change with `validateOnly`, so that the broker checks the value and applies its AlterConfigPolicy. */
 async function problemOf(change: TopicConfig, context: ChangeContext): Promise<string | null> {
   try {
     await alter(change, { ...context, validateOnly: true })
@@ -84,7 +84,7 @@ function alter(
   })
 }
 
-/** kafka-configs.sh separates configs by commas. */
+/** kafka-configs.sh separates configs with commas, so a value that contains a comma needs brackets. */
 function bracketList(value: string): string {
   return value.includes(',') ? `[${value}]` : value
 }

@@ -34,7 +34,7 @@ export const setPassword: ChangeHandler<Extract<ClusterChange, { type: 'setPassw
     })
   },
   apply: ({ user, mechanism, password }, { client, signal }) => {
-    assert(password !== undefined, 'a change without a problem has a password')
+    assert(password !== undefined, 'a validated password change has a password')
     return client.admin.setScramPassword({ user, mechanism, password }, { signal })
   },
 }

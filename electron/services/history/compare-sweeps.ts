@@ -2,7 +2,7 @@
 import { partitionKey } from '../read-offsets.ts'
 import type { GroupPartitionSample, GroupSample, Sweep } from './read-sweep.ts'
 
-/** The subject of a series: the cluster, a topic, a group, or a partition that a group reads. */
+/** Identifies what a time series measures: the cluster, a topic, a group, or a partition that a group reads. */
 export interface SeriesName {
   /** Empty for a topic and for the cluster. */
   readonly groupId: string
@@ -28,23 +28,27 @@ export interface Sample extends SeriesName {
  * for the first sweep, and after a long pause.
  */
 export function compareSweeps(previous: Sweep | null, current: Sweep): readonly Sample[] {
-  const producedBy = new Map<string, number>()
+  const producedByPartition = new Map<string, number>()
   const byTopic = new Map<string, number>()
   for (const [key, end] of current.endOffsets) {
     const previousOffset = previous?.endOffsets.get(key)
-    // A lower end offset belongs to a new topic with the same name.
+    // If the end offset has decreased, the topic was re-created, so count from 0.
     const producedCount =
       previous === null
         ? 0
         : Math.max(0, previousOffset === undefined || end < previousOffset ? end : end - previousOffset)
-    producedBy.set(key, producedCount)
+    producedByPartition.set(key, producedCount)
     const topic = key.slice(0, key.lastIndexOf('/'))
     byTopic.set(topic, (byTopic.get(topic) ?? 0) + producedCount)
   }
   const groupsBefore = new Map(previous?.groups.map((group) => [group.groupId, group]))
   const isFirst = previous === null
   const groups = current.groups.map((group) =>
-    samplesOfGroup(group, { before: groupsBefore.get(group.groupId), producedBy, isFirst }),
+    samplesOfGroup(group, {
+      before: groupsBefore.get(group.groupId),
+      producedBy: producedByPartition,
+      isFirst,
+    }),
   )
   const topics = [...byTopic]
     .filter(([, producedCount]) => producedCount > 0)
@@ -73,15 +77,15 @@ function samplesOfGroup(
     readonly isFirst: boolean
   },
 ): { readonly total: Sample; readonly partitions: readonly Sample[] } {
-  const { before, producedBy, isFirst } = context
+  const { before, producedBy: producedByPartition, isFirst } = context
   const lagBefore = new Map(
     before?.partitions.map((partition) => [partitionKey(partition), partition.lagRecords]),
   )
-  // The offsets of a group without members change only by a reset.
+  // If the offsets of an empty group change, that is a reset, and does not count as consumption.
   const isReading = members.length > 0 || (before?.members.length ?? 0) > 0
   const samples = partitions.map((groupPartition): Sample => {
     const { topic, partition, lagRecords } = groupPartition
-    const producedCount = producedBy.get(partitionKey(groupPartition)) ?? null
+    const producedCount = producedByPartition.get(partitionKey(groupPartition)) ?? null
     const consumedCount = isReading
       ? consumedIn(groupPartition, {
           lagBefore: lagBefore.get(partitionKey(groupPartition)),
@@ -108,7 +112,7 @@ function samplesOfGroup(
   return { total: groupTotal, partitions: samples }
 }
 
-/** Returns the number of records that the group has read, from the new records and the change of the lag. */
+/** Returns the number of records consumed in the interval: previous lag + produced records - current lag. */
 function consumedIn(
   { lagRecords }: GroupPartitionSample,
   {

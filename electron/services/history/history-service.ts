@@ -1,4 +1,4 @@
-/** The `history` service: groups and topics over time, from the samples. */
+/** The `history` service: the lag and rates of groups and topics over time, computed from stored samples. */
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import type { GroupFigures, GroupPoint } from '#contract/history'
@@ -14,7 +14,7 @@ const HOUR_S = 3_600
 /** Current rates are averaged over this period. */
 const RATE_S = 60
 
-/** Older samples are not read. For an older unread record, the reported age is a lower bound. */
+/** How far back to search for the age of the oldest unread record. Beyond this, the reported age is a lower bound. */
 const MAX_AGE_S = 6 * HOUR_S
 
 /** Minimum bucket width. Narrower buckets could contain no sample. */
@@ -27,14 +27,14 @@ interface TimeRange {
   readonly pointCount: number
 }
 
-export interface HistoryParts {
+export interface HistoryDependencies {
   readonly store: HistoryStore
   readonly clock: Clock
-  /** The last sample of a connection. */
+  /** Returns the latest sweep of a connection. */
   readonly last: (connectionId: ConnectionId) => Sweep | null
 }
 
-export function createHistoryService({ store, clock, last }: HistoryParts): AppServices['history'] {
+export function createHistoryService({ store, clock, last }: HistoryDependencies): AppServices['history'] {
   const nowS = () => Math.round(clock.nowMs() / 1_000)
 
   const bucketsOf = (range: TimeRange): BucketRange => {
@@ -47,7 +47,7 @@ export function createHistoryService({ store, clock, last }: HistoryParts): AppS
   }
 
   /** One value for each bucket; null where no sample exists. */
-  const fill = async (connectionId: ConnectionId, series: SeriesName, range: BucketRange) => {
+  const pointsOf = async (connectionId: ConnectionId, series: SeriesName, range: BucketRange) => {
     const storedBuckets = await store.buckets(connectionId, series, range)
     const byIndex = new Map(storedBuckets.map((bucket) => [bucket.index, bucket]))
     const count = Math.ceil((range.toS - range.fromS) / range.bucketS)
@@ -103,7 +103,7 @@ export function createHistoryService({ store, clock, last }: HistoryParts): AppS
       const buckets = bucketsOf(range)
       const groupSeries: SeriesName = { groupId, topic: '', partition: -1 }
       const series = partition === null ? groupSeries : { groupId, ...partition }
-      const points = await fill(connectionId, series, buckets)
+      const points = await pointsOf(connectionId, series, buckets)
       const sweep = last(connectionId)
       const sample = sweep?.groups.find((group) => group.groupId === groupId)
       const [figures = null] =
@@ -120,7 +120,7 @@ export function createHistoryService({ store, clock, last }: HistoryParts): AppS
         behind:
           sweep === null || sample === undefined
             ? []
-            : await behindOf(store, { connectionId, sample, timeMs: sweep.timeMs }),
+            : await readUnreadAges(store, { connectionId, sample, timeMs: sweep.timeMs }),
         figures,
       }
     },
@@ -134,7 +134,7 @@ export function createHistoryService({ store, clock, last }: HistoryParts): AppS
       }))
     },
     cluster: async ({ connectionId, ...range }) => {
-      const points = await fill(connectionId, CLUSTER, bucketsOf(range))
+      const points = await pointsOf(connectionId, CLUSTER, bucketsOf(range))
       return points.map(({ timeMs, bucket }) => ({
         timeMs,
         producedPerSecond: bucket?.producedPerSecond ?? null,
@@ -145,7 +145,7 @@ export function createHistoryService({ store, clock, last }: HistoryParts): AppS
     topics: async ({ connectionId, topics, ...range }) => {
       const buckets = bucketsOf(range)
       const rates = await store.topicRates(connectionId, topics, buckets)
-      const clusterBuckets = await fill(connectionId, CLUSTER, buckets)
+      const clusterBuckets = await pointsOf(connectionId, CLUSTER, buckets)
       // A topic has no samples while nothing is written to it.
       return topics.map((topic) =>
         clusterBuckets.map(({ bucket }) =>
@@ -166,7 +166,7 @@ function partitionWithLargestLag({ groupId, partitions }: GroupSample): SeriesNa
   return largest === null ? null : { groupId, topic: largest.topic, partition: largest.partition }
 }
 
-async function behindOf(
+async function readUnreadAges(
   store: HistoryStore,
   {
     connectionId,
@@ -178,7 +178,7 @@ async function behindOf(
   const names = partitions.map(({ topic, partition }) => ({ groupId, topic, partition }))
   const lastS = Math.round(timeMs / 1_000)
   const ages = new Map(await store.ages(connectionId, { names, sinceS: lastS - HOUR_S }))
-  // Most ages are below an hour. Reading more samples takes longer.
+  // Most ages are below an hour, so the slower search further back runs only for the remaining partitions.
   const olderNames = names.filter((name) => ages.get(name)?.isMinimum === true)
   for (const [name, age] of await store.ages(connectionId, { names: olderNames, sinceS: lastS - MAX_AGE_S }))
     ages.set(name, age)

@@ -113,7 +113,7 @@ describe('the history of a group', () => {
   })
 })
 
-describe('member spans', () => {
+describe('membership periods', () => {
   const first = START_MS / 1_000
   const otherMember = { ...BILLING, clientId: 'billing-2' }
   const updateAt = (

@@ -1,4 +1,4 @@
-/** The samples of groups and topics in the embedded database. Times are in seconds, to save space. */
+/** Stores the samples of groups and topics in DuckDB. Times are in seconds, to save space. */
 import { describeError } from '#broker/base/logger'
 import { type LagAge, MAX_MEMBER_SPANS } from '#contract/history'
 import type { ConnectionId } from '#contract/values'
@@ -9,16 +9,18 @@ import type { SampledMember } from './read-sweep.ts'
 const HOUR_S = 3_600
 const DAY_S = 24 * HOUR_S
 
-/** Older samples are summarized: one per minute. */
+/** Samples older than this are downsampled to one per minute. */
 export const FULL_DETAIL_S = 7 * DAY_S
 
-/** Older samples are deleted. */
+/** Samples older than this are deleted. */
 const RETENTION_S = 90 * DAY_S
 
 /** While the database exceeds this size, the oldest day is deleted. */
 const MAX_DATABASE_BYTES = 1_024 ** 3
 
-/** Totals are in a separate table, because most queries need only totals. */
+/**
+ * Cluster, topic and group totals are stored apart from per-partition samples, because most queries need only totals.
+ */
 const TOTALS = 'history_totals'
 const PARTITIONS = 'history_partitions'
 
@@ -27,7 +29,7 @@ const sampleTable = (name: string) => `
     time INTEGER, seconds INTEGER, series INTEGER, lag BIGINT, consumed BIGINT, produced BIGINT
   );`
 
-/** Tables of the history. */
+/** SQL that creates the history tables. */
 export const HISTORY_SCHEMA = `
   CREATE TABLE IF NOT EXISTS history_series (
     id INTEGER, connection VARCHAR, consumer_group VARCHAR, topic VARCHAR, part INTEGER
@@ -42,9 +44,12 @@ export const HISTORY_SCHEMA = `
 const IN_LIST = (parameter: string) =>
   `series IN (SELECT TRY_CAST(unnest(string_split(${parameter}, ',')) AS INTEGER))`
 
-/** Values of one period. Counts are sums, `lag` is the last value. Null means that no sample has a value. */
+/**
+ * The samples of one time bucket, aggregated: rates are averages, and `lag` is the last value. Null means that no
+ * sample has a value.
+ */
 export interface Bucket {
-  /** Number of the period in the requested range. */
+  /** The position of the bucket in the requested range. */
   readonly index: number
   readonly lag: number | null
   readonly consumedPerSecond: number | null
@@ -93,7 +98,7 @@ export class HistoryStore {
       this.#storageProblem = null
     } catch (error) {
       this.#storageProblem = isDiskFull(error)
-        ? 'The disk with the data of Loupe is full.'
+        ? 'The disk that holds the data directory is full.'
         : describeError(error)
       throw error
     }
@@ -121,7 +126,7 @@ export class HistoryStore {
     )
   }
 
-  /** The buckets of a series that have samples, oldest first. */
+  /** Returns the non-empty buckets of a series, oldest first. */
   async buckets(
     connectionId: ConnectionId,
     series: SeriesName,
@@ -189,7 +194,7 @@ export class HistoryStore {
     return ages
   }
 
-  /** Records consumed and produced per second since a time. Series without samples are missing. */
+  /** Records consumed and produced per second since a time. Series without samples are omitted. */
   async rates(
     connectionId: ConnectionId,
     { names, sinceS }: { readonly names: readonly SeriesName[]; readonly sinceS: number },
@@ -211,7 +216,7 @@ export class HistoryStore {
     )
   }
 
-  /** Records produced per second by topic and bucket. Buckets without records are missing. */
+  /** Records produced per second by topic and bucket. Buckets without records are omitted. */
   async topicRates(
     connectionId: ConnectionId,
     topics: readonly string[],
@@ -236,9 +241,9 @@ export class HistoryStore {
   }
 
   /**
-   * Stores the members of the `changed` groups, and extends the open spans of the other groups. `null` stands
-   * for a deleted group. After a pause, `changed` has all groups, and the old spans end at the last sample
-   * before the pause.
+   * Starts a new membership span for each `changed` group (`null` means that the group was deleted), and extends the
+   * current span of every other group. After a gap in sampling, `changed` must contain all groups, and the old spans
+   * end at the last sample before the gap.
    */
   async updateSpans(
     connectionId: ConnectionId,
@@ -359,7 +364,7 @@ export class HistoryStore {
     )
   }
 
-  /** Adds the names that have no id. */
+  /** Assigns ids to new series, and returns the ids of all series. */
   async #register(connectionId: ConnectionId, names: readonly SeriesName[]): Promise<Map<string, number>> {
     const ids = await this.#loadIds()
     const newNames = names.filter((name) => !ids.has(keyOf(connectionId, name)))

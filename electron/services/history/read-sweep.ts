@@ -3,10 +3,10 @@ import type { KafkaClient } from '#broker'
 import { lagAt, readGroupsWithOffsets } from '../group-offsets.ts'
 import { partitionKey, readEndOffsets } from '../read-offsets.ts'
 
-/** Groups in one request. */
+/** Maximum number of groups per request. */
 const GROUPS_PER_REQUEST = 500
 
-/** Groups and partitions above these numbers are not sampled. */
+/** At most this many groups and partitions are sampled. */
 export const MAX_SAMPLED_GROUPS = 20_000
 export const MAX_SAMPLED_PARTITIONS = 100_000
 
@@ -32,7 +32,7 @@ export interface GroupSample {
   readonly partitions: readonly GroupPartitionSample[]
 }
 
-/** The state of a cluster at one time. Groups and partitions that could not be read are missing. */
+/** The state of a cluster at one time. Groups and partitions that could not be read are omitted. */
 export interface Sweep {
   readonly timeMs: number
   /** Keyed by `partitionKey`. */

@@ -13,7 +13,10 @@ export const SAMPLE_INTERVAL_MS = 10_000
 /** Sampling takes at most this fraction of wall-clock time, so a large or slow cluster is sampled less often. */
 const MAX_BUSY_FRACTION = 0.05
 
-/** Counts over a longer interval are not stored: the app was suspended, or the cluster was not reachable. */
+/**
+ * If two samples are further apart than this, no rates are computed between them. The app was suspended, or the cluster
+ * was unreachable.
+ */
 const MAX_GAP_MS = 15 * 60_000
 
 const TIDY_INTERVAL_MS = 3_600_000
@@ -100,14 +103,14 @@ export class Sampler {
       const durationMs = clock.monotonicMs() - startedAtMs
       cluster.nextSampleMs = startedAtMs + Math.min(durationMs, cluster.lastDurationMs) / MAX_BUSY_FRACTION
       cluster.lastDurationMs = durationMs
-      await this.#store(id, previous, current)
+      await this.#storeSweep(id, previous, current)
     } catch (error) {
       if (!this.#abort.signal.aborted)
-        logger.debug('a sample is missing', { connection: id, error: describeError(error) })
+        logger.debug('sampling a cluster failed', { connection: id, error: describeError(error) })
     }
   }
 
-  async #store(id: ConnectionId, previous: Sweep | null, current: Sweep): Promise<void> {
+  async #storeSweep(id: ConnectionId, previous: Sweep | null, current: Sweep): Promise<void> {
     const { store } = this.#options
     const elapsedMs = previous === null ? 0 : current.timeMs - previous.timeMs
     const isContinuous = elapsedMs > 0 && elapsedMs <= MAX_GAP_MS

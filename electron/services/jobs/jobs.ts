@@ -1,4 +1,4 @@
-/** Runs long tasks, reports their progress, and writes each ended task to the activity log. */
+/** Runs long tasks, reports their progress, and writes each finished task to the activity log. */
 import { randomUUID } from 'node:crypto'
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
@@ -13,7 +13,7 @@ import { watchValue } from '../watch.ts'
 /** Maximum number of running jobs. */
 export const MAX_RUNNING_JOBS = 20
 
-/** Maximum number of ended jobs in the list. The activity log contains all jobs. */
+/** Maximum number of finished jobs that stay in the job list. The activity log contains all jobs. */
 export const MAX_ENDED_JOBS = 50
 
 /** Minimum time between two progress reports to the UI. */
@@ -49,18 +49,19 @@ export class Jobs implements JobRunner {
           signal,
         ),
       cancel: async ({ id }) => {
-        this.#job(id)
+        this.#requireJob(id)
         this.cancel(id)
         return {}
       },
       pause: async ({ id, isPaused }) => {
-        const { canPause } = this.#job(id)
+        const { canPause } = this.#requireJob(id)
         if (!canPause) throw new AppError('unsupported', 'This job cannot pause.')
         this.#running.get(id)?.setPaused?.(isPaused)
         return {}
       },
       dismiss: async ({ id }) => {
-        if (this.#job(id).state === 'running') throw new AppError('invalid-input', 'Stop the job first.')
+        if (this.#requireJob(id).state === 'running')
+          throw new AppError('invalid-input', 'Stop the job first.')
         this.#jobs.delete(id)
         this.#emit()
         return {}
@@ -96,7 +97,7 @@ export class Jobs implements JobRunner {
     return { id }
   }
 
-  /** Has no effect on an ended job. */
+  /** Does nothing if the job has finished. */
   cancel(id: string): void {
     this.#running.get(id)?.abort.abort(new AppError('cancelled', 'The job was stopped.'))
   }
@@ -110,7 +111,7 @@ export class Jobs implements JobRunner {
   }
 
   async #run(id: string, { run }: JobSpec, signal: AbortSignal): Promise<void> {
-    await Promise.resolve() // the job is registered before it runs
+    await Promise.resolve() // lets `start` register the job before it runs
     try {
       signal.throwIfAborted()
       const result = await run({ signal, report: (progress) => this.#report(id, progress) })
@@ -131,7 +132,7 @@ export class Jobs implements JobRunner {
   }
 
   #end(id: string, state: 'done' | 'failed' | 'stopped', result: string): void {
-    const job = this.#job(id)
+    const job = this.#requireJob(id)
     this.#running.delete(id)
     this.#jobs.set(id, { ...job, state, isPaused: false, result, endedAtMs: this.#clock.nowMs() })
     const endedJobs = [...this.#jobs.values()].filter((candidate) => candidate.state !== 'running')
@@ -150,7 +151,7 @@ export class Jobs implements JobRunner {
     this.#emit()
   }
 
-  #job(id: string): Job {
+  #requireJob(id: string): Job {
     const job = this.#jobs.get(id)
     if (job === undefined) throw new AppError('not-found', 'This job no longer exists.')
     return job

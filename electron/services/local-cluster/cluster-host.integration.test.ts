@@ -76,7 +76,7 @@ describe('the local cluster', () => {
     expect(() => host.freeze(7, 1)).toThrow('Node 7 does not exist')
   })
 
-  it('reports a fenced broker, and the controller that a broker waits for', async () => {
+  it('reports a fenced broker, and explains that no broker can be added while the controller is down', async () => {
     await host.start()
     await host.cutOff([[2], [1, CONTROLLER_ID]])
     expect(host.nodes.map(({ id, isCutOff }) => [id, isCutOff])).toContainEqual([2, true])
@@ -100,18 +100,18 @@ describe('the local cluster', () => {
       outOfSyncCount: async () => outOfSync.shift() ?? 0,
     })
     const starts = () => host.status().nodes.map(({ sinceMs }) => sinceMs)
-    const [controllerAt, firstAt, secondAt] = starts()
+    const [controllerStartBefore, firstStartBefore, secondStartBefore] = starts()
     rolling.start()
     expect(() => rolling.start()).toThrow('already running')
     await expect.poll(() => rolling.last?.state).toBe('done')
     expect(rolling.last).toMatchObject({ doneCount: 2, brokerCount: 2, outOfSyncCount: 0, error: null })
-    const [controllerThen, firstThen = 0, secondThen = 0] = starts()
-    expect(controllerThen).toBe(controllerAt)
-    expect(firstThen).toBeGreaterThan(firstAt ?? 0)
-    expect(secondThen).toBeGreaterThan(Math.max(firstThen, secondAt ?? 0))
+    const [controllerStartAfter, firstStartAfter = 0, secondStartAfter = 0] = starts()
+    expect(controllerStartAfter).toBe(controllerStartBefore)
+    expect(firstStartAfter).toBeGreaterThan(firstStartBefore ?? 0)
+    expect(secondStartAfter).toBeGreaterThan(Math.max(firstStartAfter, secondStartBefore ?? 0))
   })
 
-  it('cancels a rolling restart that waits, and rejects a rolling restart while a broker is down', async () => {
+  it('cancels a rolling restart that is waiting for replicas, and rejects a rolling restart while a broker is down', async () => {
     await host.start()
     const rolling = new RollingRestarts({
       clock: systemRuntime.clock,

@@ -1,5 +1,5 @@
 /**
- * The local cluster of the app. Opens the data directory at the first start, starts and stops the cluster, runs the
+ * Manages the app's local cluster. Opens the data directory at the first start, starts and stops the cluster, runs the
  * demo, and notifies listeners about changes.
  */
 
@@ -26,7 +26,7 @@ import type { WatchedNode } from '../watched-nodes.ts'
 import { emptyStatus, statusOf } from './cluster-status.ts'
 import { type DemoDelays, TrafficLog } from './traffic.ts'
 
-/** The running demo of `resources/demo`. */
+/** A handle to the running demo data generator (`resources/demo`). */
 export interface RunningDemo {
   readonly recordsPerSec: () => number
   readonly error: () => string | null
@@ -99,7 +99,7 @@ export class ClusterHost {
     }))
   }
 
-  /** The nodes that have a metrics address, with the `Authorization` header that a secured cluster requires. */
+  /** The nodes that have a metrics endpoint, with the `Authorization` header that a secured cluster requires. */
   get metricsNodes() {
     const client = this.#cluster?.options.client ?? null
     const authorization = client && basicAuthorization(client.username, client.password)
@@ -131,7 +131,10 @@ export class ClusterHost {
     return file === undefined ? undefined : path.dirname(file)
   }
 
-  /** The credentials of `admin`; null without security. PLAIN also works after the SCRAM user was changed or deleted. */
+  /**
+   * The credentials of `admin`; null without security. They use PLAIN, which still works if the user changes or deletes
+   * the SCRAM credentials.
+   */
   get adminAccess(): ClientAccess | null {
     const client = this.#cluster?.options.client ?? null
     if (client === null) return null
@@ -180,12 +183,12 @@ export class ClusterHost {
   /** @throws AppError cluster-error. */
   stop(): Promise<void> {
     return this.#enqueue(async () => {
-      await this.#stopClients()
+      await this.#stopDemoAndRegistry()
       await this.#cluster?.stop()
     })
   }
 
-  /** Restarts the cluster with or without TLS, SASL and ACLs. The data stays. @throws AppError cluster-error. */
+  /** Restarts the cluster with or without TLS, SASL and ACLs. The data is kept. @throws AppError cluster-error. */
   setSecured(isSecured: boolean): Promise<void> {
     return this.#enqueue(async () => {
       const brokerCount = this.#cluster?.options.brokerCount ?? this.#options.brokerCount()
@@ -193,7 +196,7 @@ export class ClusterHost {
       this.#isSecured = isSecured
       this.#error = null
       await this.#close()
-      this.#notify() // closes the clients with the previous credentials
+      this.#notify() // makes listeners close the clients that use the old credentials
       this.#cluster = this.#open(brokerCount)
       await this.#startAll(this.#cluster)
       this.#startDemo()
@@ -203,7 +206,7 @@ export class ClusterHost {
   /** Stops, deletes all data and starts again. @throws AppError cluster-error. */
   reset(): Promise<void> {
     return this.#enqueue(async () => {
-      await this.#stopClients()
+      await this.#stopDemoAndRegistry()
       const cluster = this.#cluster ?? this.#open(this.#options.brokerCount())
       this.#cluster = cluster
       await cluster.stop()
@@ -215,15 +218,15 @@ export class ClusterHost {
 
   /** @throws AppError cluster-error, not-found. */
   async act(nodeId: number, action: NodeAction): Promise<void> {
-    const cluster = this.#clusterWith(nodeId)
+    const cluster = this.#requireNode(nodeId)
     await asClusterErrors(() => cluster.act(nodeId, action))
     if (action === 'start' || action === 'restart') this.#startDemo()
     this.#notify()
   }
 
-  /** @throws AppError cluster-error when the node does not run, not-found. */
+  /** @throws AppError cluster-error if the node is not running; not-found. */
   freeze(nodeId: number, seconds: number): void {
-    const cluster = this.#clusterWith(nodeId)
+    const cluster = this.#requireNode(nodeId)
     if (stateOf(cluster, nodeId) !== 'running')
       throw new AppError('cluster-error', `Node ${nodeId} is not running. Only a running node can be frozen.`)
     cluster.freeze(nodeId, seconds * SECOND_MS)
@@ -232,13 +235,13 @@ export class ClusterHost {
 
   /** Resolves when the new broker accepts requests. @throws AppError cluster-error. */
   addBroker(): Promise<void> {
-    return this.#change(async (cluster) => void (await cluster.addBroker()))
+    return this.#withCluster(async (cluster) => void (await cluster.addBroker()))
   }
 
   /** Resolves when the broker's replicas start to move. @throws AppError cluster-error, not-found. */
   async removeBroker(nodeId: number): Promise<void> {
-    this.#clusterWith(nodeId)
-    await this.#change(async (cluster) => {
+    this.#requireNode(nodeId)
+    await this.#withCluster(async (cluster) => {
       const { ended } = await cluster.removeBroker(nodeId)
       ended.catch((error: unknown) =>
         this.#options.logger.error('removing a broker failed', { error: describeError(error) }),
@@ -251,24 +254,24 @@ export class ClusterHost {
    * not-found.
    */
   async cutOff(groups: readonly (readonly number[])[]): Promise<void> {
-    for (const nodeId of groups.flat()) this.#clusterWith(nodeId)
-    await this.#change((cluster) => cluster.cutOff(groups))
+    for (const nodeId of groups.flat()) this.#requireNode(nodeId)
+    await this.#withCluster((cluster) => cluster.cutOff(groups))
   }
 
   /** Slows down the disk of a node. @param latencyMs is added to each write and flush. @throws AppError not-found. */
   async slowDisk(nodeId: number, latencyMs: number): Promise<void> {
-    this.#clusterWith(nodeId)
-    await this.#change((cluster) => cluster.slowDisk(nodeId, latencyMs))
+    this.#requireNode(nodeId)
+    await this.#withCluster((cluster) => cluster.slowDisk(nodeId, latencyMs))
   }
 
-  async #change(act: (cluster: LocalCluster) => Promise<void> | void): Promise<void> {
+  async #withCluster(act: (cluster: LocalCluster) => Promise<void> | void): Promise<void> {
     const cluster = this.#cluster
     if (cluster === null) throw new AppError('cluster-error', 'The local cluster has not been started.')
     await asClusterErrors(async () => act(cluster))
     this.#notify()
   }
 
-  #clusterWith(nodeId: number): LocalCluster {
+  #requireNode(nodeId: number): LocalCluster {
     const cluster = this.#cluster
     if (cluster === null || !cluster.hasNode(nodeId))
       throw new AppError('not-found', `Node ${nodeId} does not exist.`)
@@ -322,7 +325,7 @@ export class ClusterHost {
     }
   }
 
-  async #stopClients(): Promise<void> {
+  async #stopDemoAndRegistry(): Promise<void> {
     await this.#stopDemo()
     const registry = this.#registry
     this.#registry = null
@@ -330,7 +333,7 @@ export class ClusterHost {
   }
 
   async #close(): Promise<void> {
-    await this.#stopClients()
+    await this.#stopDemoAndRegistry()
     const cluster = this.#cluster
     this.#cluster = null
     await cluster?.dispose()

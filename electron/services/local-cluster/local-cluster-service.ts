@@ -9,7 +9,7 @@ import type { ClusterHost } from './cluster-host.ts'
 import type { RollingRestarts } from './rolling-restart.ts'
 import { TRAFFIC_STEP_MS } from './traffic.ts'
 
-/** Number of earlier lines that a new reader receives. */
+/** How many past log lines a new subscriber receives. */
 const RECENT_LOG_LINES = 500
 
 type RecentLogLine = ReturnType<LocalCluster['recentLogs']>[number]

@@ -10,13 +10,13 @@ import { AppError } from '#contract/errors'
 import type { RollingRestart } from '#contract/local-cluster'
 import type { ClusterHost } from './cluster-host.ts'
 
-/** Timeout for all replicas to be in sync, before and after each broker. */
-const SYNC_LIMIT_MS = 120_000
+/** How long to wait for all replicas to be in sync, before and after each broker restart. */
+const SYNC_TIMEOUT_MS = 120_000
 
 /** Pause between two checks of the replicas. */
 const CHECK_INTERVAL_MS = 250
 
-/** Timeout of one check. The check is then repeated. */
+/** Timeout of one check. A check that times out is retried. */
 const CHECK_TIMEOUT_MS = 2_000
 
 /** Required number of successful checks in a row. A single check may use metadata from before the restart. */
@@ -93,32 +93,32 @@ export class RollingRestarts {
   async #run(ids: readonly number[], signal: AbortSignal): Promise<void> {
     try {
       for (const [index, nodeId] of ids.entries()) {
-        this.#change({ nodeId, step: 'waiting' })
-        await this.#untilInSync(signal)
-        this.#change({ step: 'restarting' })
+        this.#updateProgress({ nodeId, step: 'waiting' })
+        await this.#waitUntilInSync(signal)
+        this.#updateProgress({ step: 'restarting' })
         await this.#options.host.act(nodeId, 'restart')
-        this.#change({ step: 'waiting', doneCount: index + 1 })
+        this.#updateProgress({ step: 'waiting', doneCount: index + 1 })
         if (index + 1 < ids.length) signal.throwIfAborted()
       }
-      await this.#untilInSync(signal)
+      await this.#waitUntilInSync(signal)
       this.#end({ state: 'done' })
     } catch (error) {
       this.#end(signal.aborted ? { state: 'cancelled' } : { state: 'failed', error: describeError(error) })
     }
   }
 
-  async #untilInSync(signal: AbortSignal): Promise<void> {
+  async #waitUntilInSync(signal: AbortSignal): Promise<void> {
     const { clock, outOfSyncCount } = this.#options
     const startMs = clock.monotonicMs()
     for (let passedChecks = 0; passedChecks < REQUIRED_CHECKS; ) {
       signal.throwIfAborted()
       const count = await outOfSyncCount(signal).catch(() => null) // no response: replicas may be out of sync
-      if (count !== null) this.#change({ outOfSyncCount: count })
+      if (count !== null) this.#updateProgress({ outOfSyncCount: count })
       passedChecks = count === 0 ? passedChecks + 1 : 0
-      if (clock.monotonicMs() - startMs > SYNC_LIMIT_MS) {
+      if (clock.monotonicMs() - startMs > SYNC_TIMEOUT_MS) {
         throw new AppError(
           'cluster-error',
-          `${this.#last?.outOfSyncCount ?? 0} partitions were still not in sync after ${SYNC_LIMIT_MS / 1_000} s. The remaining brokers were not restarted.`,
+          `${this.#last?.outOfSyncCount ?? 0} partitions were still not in sync after ${SYNC_TIMEOUT_MS / 1_000} s. The remaining brokers were not restarted.`,
         )
       }
       if (passedChecks < REQUIRED_CHECKS) await delay(clock, CHECK_INTERVAL_MS, signal)
@@ -127,10 +127,10 @@ export class RollingRestarts {
 
   #end(change: Partial<RollingRestart>): void {
     this.#abortController = null
-    this.#change({ ...change, endedAtMs: this.#options.clock.nowMs() })
+    this.#updateProgress({ ...change, endedAtMs: this.#options.clock.nowMs() })
   }
 
-  #change(change: Partial<RollingRestart>): void {
+  #updateProgress(change: Partial<RollingRestart>): void {
     if (this.#last !== null) this.#last = { ...this.#last, ...change }
     this.#notify()
   }
@@ -154,6 +154,6 @@ export async function countOutOfSync(client: KafkaClient, signal: AbortSignal): 
     .filter(
       ({ leaderId, replicas, inSyncReplicas }) => leaderId < 0 || inSyncReplicas.length < replicas.length,
     ).length
-  // The ISR may still contain a fenced broker as its last member.
+  // A fenced broker stays in the ISR if it is the last member, so any fenced broker counts as out of sync.
   return brokers.some(({ isFenced }) => isFenced) ? Math.max(1, count) : count
 }

@@ -22,7 +22,7 @@ describe('TrafficLog', () => {
     expect(log.between(fromMs, fromMs + 3 * STEP).recordCounts).toEqual([90, 90, 90])
   })
 
-  it('ignores counts of overlapping reports, and counts nothing for a killed node', () => {
+  it('ignores readings that are reported twice, and adds nothing for a node after it was killed', () => {
     const log = new TrafficLog()
     log.addNode(1, countsOf(30, { to: 6 }))
     log.addNode(1, countsOf(30, { from: 4, to: 10 }))
@@ -36,7 +36,7 @@ describe('TrafficLog', () => {
     expect(log.between(1_000 - STEP, 1_000 + 3 * STEP).recordCounts).toEqual([null, 30, 30, null])
   })
 
-  it('reports the demo records that waited in the range', () => {
+  it('reports how many demo records were delayed in the time range', () => {
     const log = new TrafficLog()
     log.addDemo(1_000, { delayedCount: 5, waitingCount: 0, lostCount: 1 })
     log.addDemo(2_000, { delayedCount: 5, waitingCount: 40, lostCount: 1 })

@@ -1,24 +1,24 @@
 /**
- * The records that the local cluster has received in the last minutes, and the demo records that had to wait. The nodes
- * count their records several times per second, so that the counts show short interruptions.
+ * Tracks how many records the local cluster has received in the last 30 minutes, and how many demo records were
+ * delayed. The nodes count their records several times per second, so that the counts show short interruptions.
  */
 import type { LocalCluster } from '#broker'
 
-/** Counts are kept for this time. */
-const KEPT_MS = 30 * 60_000
+/** How long counter readings are kept. */
+const RETENTION_MS = 30 * 60_000
 
 /** Length of one interval in the result. */
 export const TRAFFIC_STEP_MS = 300
 
 type NodeCount = NonNullable<LocalCluster['nodes'][number]['metrics']>['recordCounts'][number]
 
-/** Records of the demo. The counts include earlier failures. */
+/** How failures have affected the demo producer. The delayed and lost counts are cumulative. */
 export interface DemoDelays {
-  /** Records that were stored late. */
+  /** Records that were acknowledged late. */
   readonly delayedCount: number
   /** Records that are still pending. */
   readonly waitingCount: number
-  /** Records that were not stored. */
+  /** Records that could not be delivered. */
   readonly lostCount: number
 }
 
@@ -38,7 +38,7 @@ export class TrafficLog {
     const storedCounts = this.#countsByNode.get(nodeId) ?? []
     const lastMs = storedCounts.at(-1)?.atMs ?? 0
     const newCounts = counts.filter(({ atMs }) => atMs > lastMs)
-    const oldestMs = (newCounts.at(-1)?.atMs ?? lastMs) - KEPT_MS
+    const oldestMs = (newCounts.at(-1)?.atMs ?? lastMs) - RETENTION_MS
     const expiredCount = storedCounts.findIndex(({ atMs }) => atMs >= oldestMs)
     if (expiredCount > 0) storedCounts.splice(0, expiredCount)
     storedCounts.push(...newCounts)
@@ -46,7 +46,7 @@ export class TrafficLog {
   }
 
   addDemo(atMs: number, delays: DemoDelays): void {
-    const recentSamples = this.#delays.filter((sample) => sample.atMs >= atMs - KEPT_MS)
+    const recentSamples = this.#delays.filter((sample) => sample.atMs >= atMs - RETENTION_MS)
     this.#delays = [...recentSamples, { atMs, delays }]
   }
 
@@ -59,14 +59,14 @@ export class TrafficLog {
     return { recordCounts, demo: this.#delaysIn(fromMs, toMs) }
   }
 
-  /** Null if no node has counted records in this interval. */
+  /** Null if no node's readings cover the whole interval. */
   #recordsIn(fromMs: number, toMs: number): number | null {
     let sum: number | null = null
     let isKnown = false
     for (const counts of this.#countsByNode.values()) {
       const [first] = counts
       if (first === undefined || first.atMs > fromMs) continue
-      // A node that does not run any more has received nothing since its last count.
+      // For a stopped node, `totalAt` returns its last reading, so the node adds nothing.
       sum = (sum ?? 0) + Math.max(0, totalAt(counts, toMs) - totalAt(counts, fromMs))
       isKnown ||= (counts.at(-1)?.atMs ?? 0) >= toMs
     }
@@ -85,14 +85,14 @@ export class TrafficLog {
   }
 }
 
-/** Estimates the total at a time. Between two counts, records are assumed to be evenly spaced. */
+/** Estimates a node's record counter at `timeMs` by linear interpolation between readings. */
 function totalAt(counts: readonly NodeCount[], timeMs: number): number {
   const after = counts.findIndex(({ atMs }) => atMs >= timeMs)
   const next = counts[after]
   const previous = counts[after - 1]
   if (next === undefined) return counts.at(-1)?.total ?? 0
   if (previous === undefined) return next.total
-  if (next.total < previous.total) return next.total // the node has started again
+  if (next.total < previous.total) return next.total // a restart has reset the counter
   return (
     previous.total + ((next.total - previous.total) * (timeMs - previous.atMs)) / (next.atMs - previous.atMs)
   )

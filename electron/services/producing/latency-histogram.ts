@@ -1,6 +1,5 @@
 /**
- * Counts durations in buckets. Each bucket is 4 % larger than the previous one. The used memory does not depend on
- * the number of durations.
+ * Counts durations in buckets. Each bucket is 4 % larger than the previous one. Memory use is constant.
  */
 
 const BUCKETS_PER_DOUBLING = 16
@@ -20,12 +19,12 @@ export class LatencyHistogram {
   }
 
   /**
-   * Returns a percentile of the durations in milliseconds, for example the median for a `share` of 0.5. Returns null
+   * Returns a percentile of the durations in milliseconds, for example the median for a `quantile` of 0.5. Returns null
    * if there are no durations.
    */
-  percentile(share: number): number | null {
+  percentile(quantile: number): number | null {
     if (this.#total === 0) return null
-    let remaining = Math.ceil(this.#total * share)
+    let remaining = Math.ceil(this.#total * quantile)
     const index = this.#counts.findIndex((count) => {
       remaining -= count
       return remaining <= 0

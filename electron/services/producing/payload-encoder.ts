@@ -15,7 +15,7 @@ import type { SchemaDecoders } from '../schema-decoders.ts'
 export type PayloadEncoder = (input: PayloadInput) => Buffer | null
 
 /**
- * Loads the schemas of these payloads. The encoder accepts all payloads with these schemas.
+ * Loads the schemas that `inputs` use, and returns an encoder for any payload with one of these schemas.
  * @throws AppError unsupported without a registry; the errors of `RegistryClient.schema`.
  */
 export async function openPayloadEncoder(
@@ -81,15 +81,17 @@ function encodeText(codec: SchemaCodec, text: string): Buffer {
   const result = tryEncode(codec, text)
   if (Buffer.isBuffer(result)) return result
   const { message, start, end } = result
-  const place = fieldPathAt(text, { start, end })
+  const fieldPath = fieldPathAt(text, { start, end })
   throw new AppError(
     'invalid-input',
-    `The text does not match the schema${place === '' ? '' : ` at ${place}`}. ${message}`,
+    `The text does not match the schema${fieldPath === '' ? '' : ` at ${fieldPath}`}. ${message}`,
     { detail: { start, end } },
   )
 }
 
-/** Returns text such as `items[2].price`. Returns an empty string if the text is not JSON. */
+/**
+ * Returns the path of the field at `range`, such as `items[2].price`. Returns an empty string if the text is not JSON.
+ */
 function fieldPathAt(text: string, range: { readonly start: number; readonly end: number }): string {
   try {
     return pathTo(parseJsonNode(text), range).replace(/^\./, '')

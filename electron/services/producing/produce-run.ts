@@ -12,7 +12,7 @@ import type { RunRecords } from './run-records.ts'
 /** Time between two bursts of records. */
 const TICK_MS = 10
 
-/** Maximum number of records without acknowledgement. */
+/** Maximum number of unacknowledged records. */
 const MAX_IN_FLIGHT = 20_000
 
 /** A run fails after this many failures in a row. */
@@ -86,7 +86,7 @@ export class ProduceRun {
     return this.#options.id
   }
 
-  /** The number of stored records and the total number. */
+  /** How many records are acknowledged, and how many the run will send in total. */
   get progress(): { readonly done: number; readonly total: number } {
     return { done: this.#storedCount, total: this.#input.total }
   }

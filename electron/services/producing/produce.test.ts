@@ -56,15 +56,15 @@ async function run(
   return outcome
 }
 
-const never =
-  (doubt: boolean): Send =>
+const neverAcknowledges =
+  (mayBeWritten: boolean): Send =>
   (_record, options) =>
     new Promise((_, reject) => {
-      options?.onWriteStateChange?.(doubt)
+      options?.onWriteStateChange?.(mayBeWritten)
       options?.signal?.addEventListener('abort', () => reject(options.signal?.reason))
     })
 
-describe('a record from the page', () => {
+describe('producing one record', () => {
   it('fails within seconds and is not sent if its partition has no leader', async () => {
     const { outcome, tookMs } = await run(() => expect.fail('sent'), { leaders: [1, -1] })
     expect(outcome).toMatchObject({
@@ -74,7 +74,7 @@ describe('a record from the page', () => {
     expect(tookMs).toBeLessThan(6_000)
   })
 
-  it('fails with the partition of its key in the message', async () => {
+  it('names the partition that the key hashes to in the error', async () => {
     const input = { partition: null, key: { type: 'text', text: 'k' } } as const
     const { outcome } = await run(() => expect.fail('sent'), { leaders: [-1, -1], input })
     expect(outcome).toMatchObject({
@@ -83,7 +83,7 @@ describe('a record from the page', () => {
   })
 
   it('times out after 15 s with a message that states whether it may have been written', async () => {
-    const sent = await run(never(true))
+    const sent = await run(neverAcknowledges(true))
     expect(sent.tookMs).toBeLessThan(16_000)
     expect(sent.outcome).toMatchObject({
       reason: {
@@ -91,7 +91,7 @@ describe('a record from the page', () => {
         message: expect.stringMatching(/^Partition 1 of t.* may have been written/),
       },
     })
-    const unsent = await run(never(false))
+    const unsent = await run(neverAcknowledges(false))
     expect(unsent.outcome).toMatchObject({
       reason: { code: 'timeout', message: expect.stringContaining('Nothing was written') },
     })
@@ -122,7 +122,7 @@ describe('a record from the page', () => {
         options?.signal?.addEventListener('abort', () => {
           isAborted = true
         })
-        return never(true)(record, options)
+        return neverAcknowledges(true)(record, options)
       },
       { cancelAtMs: 500 },
     )

@@ -13,12 +13,12 @@ import type { PayloadEncoder } from './payload-encoder.ts'
 export const PRODUCE_TIMEOUT_MS = 15_000
 
 /**
- * Time limit of the producer. It is shorter than `PRODUCE_TIMEOUT_MS`, because the error of the producer contains the
- * reason.
+ * The producer's delivery.timeout.ms. It expires before `PRODUCE_TIMEOUT_MS`, so that the user sees the producer's more
+ * specific error.
  */
 export const DELIVERY_TIMEOUT_MS = 12_000
 
-/** Maximum time for which a partition may have no leader. An election usually takes one or two seconds. */
+/** How long to wait for a leaderless partition to get a leader. An election usually takes one or two seconds. */
 const LEADER_WAIT_MS = 4_000
 const LEADER_POLL_MS = 250
 
@@ -99,18 +99,22 @@ function deliveryError(
   const code = error.errorName === 'REQUEST_TIMED_OUT' ? 'timeout' : 'broker-error'
   const reason = error.message.replace(/\.$/, '')
   return new AppError(
-    INVALID.has(error.errorName) ? 'invalid-input' : code,
+    INVALID_RECORD_ERRORS.has(error.errorName) ? 'invalid-input' : code,
     `${delivery.place} did not accept the record: ${reason} (${error.errorName}). ${doubt}`,
     { isRetriable: error.isRetriable, detail: { ...detail, kafkaError: error.errorName }, cause: error },
   )
 }
 
 /** Errors that are caused by the record itself. */
-const INVALID: ReadonlySet<string> = new Set(['MESSAGE_TOO_LARGE', 'INVALID_RECORD', 'INVALID_TIMESTAMP'])
+const INVALID_RECORD_ERRORS: ReadonlySet<string> = new Set([
+  'MESSAGE_TOO_LARGE',
+  'INVALID_RECORD',
+  'INVALID_TIMESTAMP',
+])
 
 /**
- * Returns the partition of the record and checks that it has a leader. Returns null if the producer may select a
- * partition.
+ * Returns the partition of the record and checks that it has a leader. Returns null if the record has neither a
+ * partition nor a key, so that the producer chooses.
  */
 async function findPartition(options: ProduceOptions, key: Buffer | null): Promise<number | null> {
   const { clock, signal, input } = options

@@ -34,7 +34,9 @@ export function runRecords(
   }
 }
 
-/** `part` identifies the key, value or header (see `templateTags`). Null sends the text unchanged. */
+/**
+ * `part` identifies the key, value or header (see `templateTags`). If it is null, template values are not filled in.
+ */
 function createPayloadSource(
   input: PayloadInput,
   { part, encode }: { readonly part: number | null; readonly encode: PayloadEncoder },

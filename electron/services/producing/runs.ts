@@ -1,4 +1,7 @@
-/** The bulk produce runs of all topics. Each topic has at most one active run. Runs continue when the window closes. */
+/**
+ * Manages produce runs, which send many records from one template. Each topic has at most one active run. Runs continue
+ * when the window closes.
+ */
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
@@ -13,13 +16,13 @@ import { readTopic } from './produce.ts'
 import { ProduceRun } from './produce-run.ts'
 import { runRecords } from './run-records.ts'
 
-/** Maximum number of topics whose last run is stored. The oldest ended run is removed first. */
+/** Maximum number of topics whose last run is stored. The oldest finished run is evicted first. */
 const MAX_RUNS = 50
 
 /** The UI receives the state of a run at this interval. */
 const WATCH_INTERVAL_MS = 500
 
-/** Time limit for the acknowledgement of a record. */
+/** The producer's delivery.timeout.ms. */
 const DELIVERY_TIMEOUT_MS = 30_000
 
 /** Starts a job that the UI shows and can cancel. */
@@ -68,7 +71,7 @@ export class Runs {
     if (partition !== null && partition >= partitions.length) {
       throw new AppError('invalid-input', `Topic ${topic} has no partition ${partition}.`)
     }
-    const name = nameOf(input)
+    const name = runKeyOf(input)
     if (this.#runs.get(name)?.run.isActive === true) {
       throw new AppError(
         'already-exists',
@@ -81,7 +84,7 @@ export class Runs {
       this.#schemasFor(this.#access.address(connectionId)),
     )
     const records = runRecords(input, id, encode)
-    records(0, this.#clock.nowMs()) // fails before the start if the template does not match its schema
+    records(0, this.#clock.nowMs()) // a dry run: throws if the template does not match its schema
     const run = new ProduceRun({
       id,
       input,
@@ -123,14 +126,14 @@ export class Runs {
   readonly watch: Producing['watchRun'] = (target, { signal }) =>
     watchValue(
       () => {
-        const started = this.#runs.get(nameOf(target))
+        const started = this.#runs.get(runKeyOf(target))
         return started === undefined ? null : started.run.status(started.jobId)
       },
       (listener) => {
         let wasActive = true
         this.#listeners.add(listener)
         const stopTimer = this.#clock.every(WATCH_INTERVAL_MS, () => {
-          const isActive = this.#runs.get(nameOf(target))?.run.isActive ?? false
+          const isActive = this.#runs.get(runKeyOf(target))?.run.isActive ?? false
           if (isActive || wasActive) listener()
           wasActive = isActive
         })
@@ -152,7 +155,7 @@ export class Runs {
   }
 }
 
-function nameOf({
+function runKeyOf({
   connectionId,
   topic,
 }: {

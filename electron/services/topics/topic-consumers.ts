@@ -23,18 +23,18 @@ export async function readTopicConsumers(
   }))
   const committedOffsets = candidates
     .filter(({ group }) => group.kind !== 'share')
-    .flatMap(({ mine }) => mine)
+    .flatMap(({ mine: topicOffsets }) => topicOffsets)
   const endOf = await readEndOffsets(client, committedOffsets, signal)
   return candidates
-    .flatMap(({ group, mine }): TopicConsumer[] => {
+    .flatMap(({ group, mine: topicOffsets }): TopicConsumer[] => {
       const isAssigned = group.members.some(({ assignment }) => assignment.some((one) => one.topic === topic))
-      if (mine.length === 0 && !isAssigned) return []
+      if (topicOffsets.length === 0 && !isAssigned) return []
       return [
         {
           groupId: group.groupId,
           state: group.state,
           ...sumOfLags(
-            mine.map((groupOffset) =>
+            topicOffsets.map((groupOffset) =>
               lagAt(group, groupOffset, endOf.get(partitionKey(groupOffset)) ?? null),
             ),
           ),

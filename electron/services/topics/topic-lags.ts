@@ -20,9 +20,9 @@ export async function readTopicLags(
   signal: AbortSignal,
 ): Promise<{ readonly lags: TopicLag[]; readonly isPartial: boolean }> {
   const { groups, failed } = await client.admin.listGroups({ signal })
-  const read = groups.slice(0, MAX_GROUPS)
+  const checkedGroups = groups.slice(0, MAX_GROUPS)
   const idsOf = (isShare: boolean) =>
-    read.filter(({ groupType }) => isShareType(groupType) === isShare).map(({ groupId }) => groupId)
+    checkedGroups.filter(({ groupType }) => isShareType(groupType) === isShare).map(({ groupId }) => groupId)
   const groupOffsets = await readOffsetsOfGroups(
     client,
     { committed: idsOf(false), shared: idsOf(true) },
@@ -36,7 +36,7 @@ export async function readTopicLags(
     known.filter(({ reportedLag }) => reportedLag === null),
     signal,
   )
-  const kinds = new Map(read.map(({ groupId, groupType }) => [groupId, groupType]))
+  const kinds = new Map(checkedGroups.map(({ groupId, groupType }) => [groupId, groupType]))
   const byGroupAndTopic = Map.groupBy(known, ({ groupId, topic }) => `${groupId}\n${topic}`)
   const lags = [...byGroupAndTopic.values()].flatMap((offsets): GroupLag[] => {
     const [first] = offsets

@@ -5,7 +5,7 @@ import { ratesOf } from './topic-rates.ts'
 const SECONDS_PER_POINT = 3_600 / RATE_POINTS
 
 describe('ratesOf', () => {
-  it('multiplies the sum of the rates by a factor, to include the partitions that were not read', () => {
+  it('scales the summed rates up to account for partitions that were not sampled', () => {
     const steady = Array.from({ length: RATE_POINTS + 1 }, (_, point) => point * SECONDS_PER_POINT)
     const idle = steady.map(() => 7)
     expect(ratesOf([steady, idle], 2)).toEqual(Array.from({ length: RATE_POINTS }, () => 2))

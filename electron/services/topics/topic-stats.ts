@@ -12,13 +12,13 @@ const NEWEST_TIMESTAMP = -3
 
 const WANTED_CONFIGS = ['cleanup.policy', 'retention.ms', 'min.insync.replicas'] as const
 
-/** Maximum number of samples for rates. The least recently used samples are removed first. */
+/** Maximum number of topics in the LRU cache of end offset samples. */
 const MAX_SAMPLES = 20_000
 
 /** Minimum time between two samples. */
 const MIN_SAMPLE_AGE_MS = 400
 
-/** The end offsets of a topic. Partitions that failed are missing. */
+/** The end offsets of a topic. Partitions that could not be read are left out. */
 export interface EndOffsets {
   readonly sum: number
   readonly partitions: readonly number[]
@@ -171,8 +171,8 @@ function countRecords(
 
 /**
  * Returns the topics with transactions. In these topics, some offsets are transaction markers instead of records.
- * Leaders keep producer state for a day (`producer.id.expiration.ms`). The result includes topics whose leaders do not
- * respond or are older than Kafka 2.8.
+ * Leaders keep producer state for a day (`producer.id.expiration.ms`). To be safe, the result also includes topics for
+ * which DescribeProducers fails, as it does before Kafka 2.8.
  */
 function topicsWithTransactions(
   partitions: Awaited<ReturnType<KafkaClient['admin']['describeProducers']>>,

@@ -8,7 +8,10 @@ import { AppError } from '#contract/errors'
 import { MAX_PRODUCER_PARTITIONS, type Producer } from '#contract/transactions'
 import { asAppErrors, type ClusterAccess, type LoggedChange, makeChange } from '../cluster-access.ts'
 
-/** Coordinators search for expired transactions periodically. A delay up to this time is normal. */
+/**
+ * Coordinators abort expired transactions only periodically, so a transaction is overdue only this long after its
+ * timeout.
+ */
 const OVERDUE_GRACE_MS = 15 * SECOND_MS
 
 const OPEN_STATES: ReadonlySet<string> = new Set(['Ongoing', 'PrepareCommit', 'PrepareAbort'])
@@ -127,8 +130,8 @@ function isUnknownToCoordinators({ openSinceOffset, isPartitionKnown }: Producer
 }
 
 /**
- * The coordinators may not know a transaction because it has just ended. So check again whether it is open. If it is
- * still open, its coordinator should have known it, and the transaction is hanging.
+ * Returns the suspects that are really hanging. A transaction can be missing from ListTransactions just because it
+ * ended between the two requests, so this asks the partition leaders again whether it is still open.
  */
 async function findStillOpen(
   client: KafkaClient,
