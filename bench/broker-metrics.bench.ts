@@ -84,7 +84,10 @@ async function comparePercentiles({ bootstrap, supervisor }: RunningCluster): Pr
   return percentileRatios(supervisor, 'Produce', durationsMs)
 }
 
-/** Sends about 300 long polls per second with different waits, so that the broker times only some of them. */
+/**
+ * Sends about 300 long polls per second with random wait times. At this rate, the broker times only a sample of the
+ * requests.
+ */
 async function compareSampledPercentiles({ bootstrap, supervisor }: RunningCluster): Promise<Metric[]> {
   const durationsMs: number[] = []
   const endMs = performance.now() + 20_000

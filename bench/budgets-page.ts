@@ -1,7 +1,7 @@
 /** Writes the results of a benchmark to the section with the same title in `docs/reference/budgets.md`. */
 import type { Metric } from './metric.ts'
 
-/** The benchmarks with a section, and the conditions of their measurements. */
+/** The benchmarks that have a section on the page, and how each is measured. */
 const SECTIONS = {
   ui: {
     title: 'Page with a large cluster',
@@ -21,7 +21,7 @@ export function isBudgetsSection(name: string): name is BudgetsSection {
   return name in SECTIONS
 }
 
-/** Units of rates. A rate must be at least the budget. */
+/** For these units, higher is better: the budget is a minimum. */
 const RATE_UNITS: ReadonlySet<Metric['unit']> = new Set(['records/s', 'frames/s', '×'])
 
 const PAGE_TITLE = '# Speed of the app'

@@ -80,7 +80,7 @@ function payloadOf(schema: SchemaText, id: number): Buffer {
   }
 }
 
-/** The CPU time of this thread hardly depends on the load of the machine. */
+/** Returns the CPU time of this thread, which other load on the machine affects less than wall-clock time. */
 function decodeSeconds(schema: SchemaText): number {
   const codec = openSchemaCodec(schema)
   const payload = payloadOf(schema, 1)

@@ -11,7 +11,7 @@ import { type Metric, median } from './metric.ts'
 
 const RUNS = 7
 const POLL_INTERVAL_MS = 10
-const PATIENCE_MS = 30_000
+const CREATE_TOPIC_TIMEOUT_MS = 30_000
 const PAUSE_AFTER_RESTART_MS = 4_000
 
 export async function run(): Promise<readonly Metric[]> {
@@ -99,7 +99,7 @@ const pause = (ms: number) => new Promise<void>((resolve) => setTimeout(resolve,
 
 async function createTopic(client: KafkaClient, name: string): Promise<boolean> {
   const [result] = await client.admin
-    .createTopics([{ name, partitionCount: 1, replicationFactor: 1 }], { timeoutMs: PATIENCE_MS })
+    .createTopics([{ name, partitionCount: 1, replicationFactor: 1 }], { timeoutMs: CREATE_TOPIC_TIMEOUT_MS })
     .catch(() => [])
   return result !== undefined && (result.error === null || result.error.errorName === 'TOPIC_ALREADY_EXISTS')
 }

@@ -131,7 +131,10 @@ async function measureMonth(database: Database, dataDirectory: string): Promise<
   ]
 }
 
-/** Inserts the rows of one day in the order in which the store writes them. The counts vary like real counts. */
+/**
+ * Inserts the rows of one day in the order in which the store writes them. The values are pseudo-random, so that they
+ * compress like real data.
+ */
 async function insertDay(database: Database, fromS: number, intervalS: number): Promise<void> {
   for (const [table, condition] of [
     ['history_totals', 'part < 0'],

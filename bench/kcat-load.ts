@@ -1,4 +1,4 @@
-/** Test data for kcat, and the CPU time of the brokers in this process during a run. */
+/** Generates load with kcat, and measures the CPU time of the brokers, which run in this process. */
 import { spawn } from 'node:child_process'
 import fs from 'node:fs'
 import path from 'node:path'

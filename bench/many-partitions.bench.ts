@@ -1,18 +1,18 @@
 /**
  * Measures the longest produce latency of one producer while another client creates and deletes 10,000 partitions.
- * The cluster has one broker, which therefore has the highest load.
+ * A single broker hosts every partition, which is the worst case.
  */
 import { KafkaClient, startCluster, systemRuntime } from '#broker'
 import type { Metric } from './metric.ts'
 
 const PARTITION_COUNT = 10_000
-const TOPICS = ['one', 'many'] as const
-/** Number of topics that share the partitions. */
+const TOPIC_LAYOUTS = ['one', 'many'] as const
+/** The number of topics over which each layout spreads the partitions. */
 const TOPIC_COUNT = { one: 1, many: 1_000 } as const
 const REPLICATION_FACTOR = 1
 /** A short delay, so that the broker deletes the files during the measurement. */
 const DELETE_DELAY_MS = 1_000
-/** The measurement continues for this time after the change, until the broker has updated its disk. */
+/** How long the measurement continues after the request, while the broker creates or deletes the files. */
 const SETTLE_MS = 15_000
 
 export async function run(): Promise<readonly Metric[]> {
@@ -32,7 +32,7 @@ export async function run(): Promise<readonly Metric[]> {
     { name: 'busy', partitionCount: 1, replicationFactor: REPLICATION_FACTOR },
   ])
   const metrics: Metric[] = []
-  for (const layout of TOPICS) {
+  for (const layout of TOPIC_LAYOUTS) {
     const count = TOPIC_COUNT[layout]
     const names = Array.from({ length: count }, (_, index) => `${layout}-${index}`)
     const topics = names.map((name) => ({
@@ -41,7 +41,7 @@ export async function run(): Promise<readonly Metric[]> {
       replicationFactor: REPLICATION_FACTOR,
     }))
     const measureDuring = (operation: string, change: () => Promise<unknown>) =>
-      longestWait(client, change).then((value) =>
+      longestProduceLatencyMs(client, change).then((value) =>
         metrics.push({
           metric: `longest produce latency while 10,000 partitions of ${count} topics are ${operation}`,
           unit: 'ms',
@@ -57,7 +57,7 @@ export async function run(): Promise<readonly Metric[]> {
 }
 
 /** Sends records one by one during `change` and for `SETTLE_MS` after it. Returns the longest latency, ms. */
-async function longestWait(client: KafkaClient, change: () => Promise<unknown>): Promise<number> {
+async function longestProduceLatencyMs(client: KafkaClient, change: () => Promise<unknown>): Promise<number> {
   const producer = client.producer({ lingerMs: 0 })
   const send = () => producer.send({ topic: 'busy', key: null, value: Buffer.from('x') })
   await send()

@@ -4,7 +4,7 @@
  * of 1 KiB: with large fetches, with Loupe's client, from four partitions, and while another client produces.
  *
  * Megabytes count only record values, without protocol and batch headers. The CPU time of system calls is
- * also measured separately. They copy data from the page cache to the socket.
+ * also measured separately. These calls copy data from the page cache to the socket.
  */
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
@@ -23,7 +23,7 @@ import {
 import type { Metric } from './metric.ts'
 
 const MB = 1_000_000
-/** The size is large, so that the start time of kcat has little effect. */
+/** Large enough to make the startup time of kcat negligible. */
 const LOAD_BYTES = 200 * MB
 const WARM_UP_RECORDS = 20_000
 /** One topic for each of the three runs of a measurement. */

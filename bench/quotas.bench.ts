@@ -46,7 +46,7 @@ interface Load {
   readonly perSecond: number
   /** The compression.type of the topic. */
   readonly codec?: string
-  /** Returns how much of the quota the step has used. */
+  /** Performs one operation, and returns its cost in the unit of the quota. */
   readonly step: (clients: Clients) => Promise<number>
 }
 
@@ -130,7 +130,10 @@ async function keepBusy({ client, metricsUrl }: Clients): Promise<number> {
   return ((await produceTimeMs(metricsUrl)) - beforeMs) / PERCENT_MS
 }
 
-/** The total time for which the broker has processed Produce requests. The quota does not use this metric. */
+/**
+ * The total time for which the broker has processed Produce requests. This metric is independent of the broker's quota
+ * accounting.
+ */
 async function produceTimeMs(metricsUrl: string): Promise<number> {
   const response = await globalThis.fetch(
     `${metricsUrl}/jolokia/read/kafka.network:type=RequestMetrics,name=LocalTimeMs,request=Produce`,

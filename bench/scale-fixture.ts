@@ -21,7 +21,7 @@ const LARGE_VALUE_BYTES = 20_000_000
 /** Topics per CreateTopics request, and groups that commit at the same time. */
 const TOPICS_PER_REQUEST = 1_000
 const PARALLEL_COMMITS = 50
-/** Lines that kcat produces several times, so that the file stays small. */
+/** kcat produces the same input file several times, so that the file stays small. */
 const LINES_PER_FILE = 500_000
 
 /** A JavaScript number cannot represent 2^53 + 1. */

@@ -29,7 +29,7 @@ const COMPRESSIONS = ['none', 'lz4'] as const
 interface Comparison {
   readonly bootstrap: string
   readonly topic: string
-  /** Describes the records in the names of the metrics. */
+  /** The label for this data set in metric names, such as "uncompressed". */
   readonly records: string
 }
 

@@ -38,7 +38,10 @@ export async function run(): Promise<readonly Metric[] | null> {
   return metrics
 }
 
-/** Creates the topics, and a user that is not a super user. Returns the arguments of kcat for this user. */
+/**
+ * Creates the topics, and a user that is not a super user. Returns an admin client, and the kcat arguments that log in
+ * as this user.
+ */
 async function prepare({ bootstrap, client: admin }: RunningCluster, protocol: string) {
   const runtime = runtimeWith(
     admin === undefined

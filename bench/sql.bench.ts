@@ -17,7 +17,7 @@ const WIDE_RECORDS = 100_000
 const SMALL_RECORDS = 5_000_000
 const BATCH_RECORDS = 5_000
 const GROUPS = 1_000
-/** The short measurements report the median of this number of runs. */
+/** Short measurements are repeated this many times, and report the median. */
 const ROUNDS = 5
 const PYTHON_TIMEOUT_MS = 120_000
 
@@ -166,7 +166,7 @@ async function groupBy(app: SqlFixture, bootstrap: string): Promise<Metric[]> {
   ]
 }
 
-/** The next statement can start only after the engine has stopped the previous one. */
+/** Measures cancellation by timing the next statement, which cannot start until the cancelled one has stopped. */
 async function cancel(app: SqlFixture): Promise<Metric> {
   await Promise.allSettled([
     app.run('SELECT sum(a.range * b.range) FROM range(9999999) a, range(999999) b', {

@@ -1,6 +1,5 @@
 /**
- * `npm run cluster` from the bundle: time until three brokers accept requests, and memory of the idle
- * process.
+ * Starts the built cluster command, and measures the time until three brokers accept requests and the idle memory use.
  */
 import { spawn } from 'node:child_process'
 import fs from 'node:fs'

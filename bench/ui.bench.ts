@@ -170,7 +170,7 @@ async function measureLargeValue(page: Page): Promise<readonly Metric[]> {
     await row.click()
     await page.waitForFunction(() => document.querySelector('.payload-line')?.textContent.includes('sku-0'))
   })
-  // The whole value has arrived when the record can be edited.
+  // The edit button is enabled only after the whole value has loaded.
   await page.locator('button[aria-disabled="false"]', { hasText: 'Edit as new' }).waitFor()
   await page.waitForTimeout(1_000)
   const { longestMs } = await frames()

@@ -65,7 +65,7 @@ class AppOfFile {
   }
 }
 
-/** All tests of a file share one app, because they follow one user session. */
+/** All tests of a file share one app, because together they are one user session. */
 export const test = base.extend<{ readonly loupe: LoupeApp }, { readonly appOfFile: AppOfFile }>({
   appOfFile: [
     // Playwright requires the empty pattern when a fixture uses no other fixtures.

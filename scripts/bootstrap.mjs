@@ -1,5 +1,5 @@
 // Runs before every command: installs missing packages, builds outdated bundles, and starts the command with the Node
-// version of node_modules. This file is plain JavaScript, because it runs with the installed Node (20 or newer).
+// binary in node_modules. This file is plain JavaScript, because it runs with the installed Node (20 or newer).
 import { spawnSync } from 'node:child_process'
 import { createHash } from 'node:crypto'
 import fs from 'node:fs'
@@ -49,7 +49,7 @@ function install() {
   const lock = readIfExists(path.join(root, 'package-lock.json')) ?? ''
   const expected = createHash('sha256').update(lock).digest('hex')
   if (readIfExists(installStamp) === expected) return
-  if (isInstalledByHand(lock)) {
+  if (isAlreadyInstalled(lock)) {
     fs.writeFileSync(installStamp, expected)
     return
   }
@@ -68,7 +68,7 @@ function install() {
 }
 
 /** True when node_modules has every package of the lock file in the right version. */
-function isInstalledByHand(lock) {
+function isAlreadyInstalled(lock) {
   const record = readIfExists(path.join(modules, '.package-lock.json'))
   if (record === null) return false
   const installedPackages = JSON.parse(record).packages ?? {}
@@ -128,7 +128,7 @@ function run() {
   })
 }
 
-/** Compares sizes and modification times. This is ten times faster than reading the files. */
+/** Hashes only the paths, sizes and modification times. This is ten times faster than reading the files. */
 function digestOf(files) {
   const hash = createHash('sha256')
   for (const file of files) {

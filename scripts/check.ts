@@ -1,11 +1,14 @@
-/** `npm run check`: format, lint, types, generated files, dead code, and the unit tests, which include the import rules and tidy. */
+/**
+ * `npm run check`: format, lint, types, generated files, dead code, and the unit tests, which also apply
+ * `import-rules.ts` and `tidy.ts`.
+ */
 import { runStep, type StepResult } from './steps.ts'
 
 /** Runs every check. Vitest writes its report to the file `unitReport`. */
 export async function runChecks(unitReport: string | null): Promise<StepResult[]> {
   const results: StepResult[] = []
   results.push(await runStep('format', ['biome', 'check', '.']))
-  // The linter needs the types of all files, so it also reports the errors of the compiler.
+  // The linter needs the types of all files, so it also reports type errors and no separate `tsc` run is needed.
   results.push(
     await runStep('lint and types', ['oxlint', '--type-aware', '--type-check', '--deny-warnings', '.']),
   )

@@ -11,7 +11,7 @@ import { onStopRequest } from '../electron/lifetime.ts'
 const root = path.resolve(import.meta.dirname, '..')
 const READY = /http:\/\/127\.0\.0\.1:(\d+)\/#token=(\S+)/
 
-/** Several changes within this time cause one restart. */
+/** Debounces restarts: several file changes within this time cause only one. */
 const RESTART_DELAY_MS = 300
 
 const WATCHED_FOLDERS = ['contract', 'broker', 'electron', 'resources'] as const

@@ -1,4 +1,7 @@
-/** `npm run e2e`: the end-to-end tests with the available browser and Electron runtime. Playwright receives the arguments. */
+/**
+ * `npm run e2e`: runs the end-to-end tests in Chromium and Electron, if they are installed. Arguments are passed to
+ * Playwright.
+ */
 import { runStep } from './steps.ts'
 import { findChromium, findElectronRuntime } from './test-tools.ts'
 

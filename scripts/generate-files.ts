@@ -1,7 +1,7 @@
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs'
 import { dirname, join } from 'node:path'
 
-/** Writes generated files, or compares them. */
+/** Writes generated files, or checks that they are up to date. */
 
 /** One file to generate, by its path in the repository. */
 export interface GeneratedFile {

@@ -184,7 +184,7 @@ class StructRenderer {
     return guard === null ? compact : `{ if (${guard}) ${compact}; else ${writeCall} }`
   }
 
-  /** The type may include null although not every version allows it. */
+  /** Rejects null at run time in versions that do not allow it. The TypeScript type is the same for all versions. */
   #nullCheck(field: FieldModel, localName: string): string[] {
     const guard = field.nullable === null ? 'false' : renderCondition(field.nullable, field.range)
     if (guard === null) return []
@@ -314,7 +314,7 @@ class StructRenderer {
   }
 }
 
-/** True if a field of the type `struct` is missing in some versions. Its default is then needed. */
+/** True if `struct` is the type of an optional field, so that a default value must be generated for it. */
 function needsDefault(message: MessageModel, struct: StructModel): boolean {
   return message.structs.some((parent) =>
     parent.fields.some(
@@ -328,7 +328,7 @@ function needsDefault(message: MessageModel, struct: StructModel): boolean {
   )
 }
 
-/** A parameter that the body does not use starts with an underscore. */
+/** Prefixes the name with an underscore if the body does not use the parameter. */
 function parameterName(name: string, body: readonly string[]): string {
   return new RegExp(`(?<![.\\w])${name}\\b(?!:)`).test(body.join('\n')) ? name : `_${name}`
 }

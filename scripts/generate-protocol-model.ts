@@ -9,8 +9,8 @@ import {
 } from '../broker/wire/schema/vocabulary.ts'
 
 /**
- * The resolved schema of a message: struct names, version ranges within the ranges of the parent struct, and
- * defaults as source text. The code generators use only this model.
+ * The resolved schema of a message: structs have names, each field's version range is clamped to that of its struct,
+ * and defaults are source text. The code generators use only this model.
  */
 
 /** The type of a field or of an array element. */
@@ -24,7 +24,7 @@ export interface FieldModel {
   readonly doc: string
   /** The versions as the schema specifies them. */
   readonly versionsText: string
-  /** The versions of the struct that have the field. */
+  /** The versions in which the field exists. */
   readonly range: VersionRange
   readonly type: TypeModel
   readonly isArray: boolean
@@ -34,13 +34,13 @@ export interface FieldModel {
   readonly mayBeNull: boolean
   readonly tag: number | null
   readonly isIgnorable: boolean
-  /** True if the field is optional in the input of encode. */
+  /** True if callers of `encode` may omit the field. */
   readonly isOptional: boolean
   /** Source text of the default. */
   readonly defaultText: string
 }
 
-/** One interface with its codec. */
+/** A struct, for which an interface and a codec are generated. */
 export interface StructModel {
   readonly typeName: string
   readonly doc: string

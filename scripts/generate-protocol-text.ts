@@ -43,7 +43,7 @@ function mergeCalls(calls: readonly Call[]): Call[] {
   return result
 }
 
-/** Newest versions first, because they are the most frequent. */
+/** Renders an if/else chain. The newest versions come first, because they are the most common. */
 export function renderIfChain(calls: readonly Call[], context: VersionRange): string[] {
   const newestFirst = mergeCalls(calls).reverse()
   return newestFirst.map((call, index) => {

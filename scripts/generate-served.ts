@@ -9,8 +9,8 @@ import { renderApi } from './generate-protocol-docs.ts'
 
 /**
  * Generates `docs/reference/protocol.md`: the supported APIs with their versions, and every deliberate difference
- * from Apache Kafka. The handler tables import the generated codecs, so this generator runs last and imports the
- * tables when it runs.
+ * from Apache Kafka. The handler tables import the generated codecs, so this generator runs last and imports the tables
+ * dynamically.
  */
 export async function generateServed(root: string): Promise<Generation> {
   const load = (file: string) => import(pathToFileURL(join(root, 'broker/handlers', file)).href)

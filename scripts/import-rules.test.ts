@@ -76,7 +76,7 @@ describe('import rules', () => {
     expect(findCycle(importGraph(root))).toBeNull()
   })
 
-  it.each(importRules.map((rule) => rule.name))('"%s" finds a violation', (name) => {
+  it.each(importRules.map((rule) => rule.name))('"%s" detects its sample violation', (name) => {
     const violation = VIOLATIONS[name]
     expect(violation, 'every rule has a violation in this test').toBeDefined()
     const [file, text] = violation ?? ['', '']

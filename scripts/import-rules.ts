@@ -1,7 +1,7 @@
 /**
  * The allowed imports between folders. The comment of a rule is part of its error message. `import-rules.test.ts`
- * checks the repository, and checks that every rule finds a violation. Dependency checkers do not support TypeScript
- * 7, so `import-graph.ts` reads the imports.
+ * checks the repository, and checks that every rule detects a sample violation. Dependency checkers do not support
+ * TypeScript 7, so `import-graph.ts` reads the imports.
  */
 import type { Import } from './import-graph.ts'
 
@@ -49,21 +49,21 @@ function siblingsAreIndependent(name: string, comment: string, folder: RegExp): 
   }
 }
 
-const CORE = /^node:/
+const NODE_BUILTIN = /^node:/
 
 /** Folders that clients of the cluster (registry, connect, sql) must not import. */
 const ENGINE_FOLDERS =
   'log|raft|metadata|controller|replication|coordinator|group|share|transaction|telemetry|handlers|node|cluster'
 
 export const importRules: readonly ImportRule[] = [
-  forbid('base-imports-no-folder', 'base/ imports no other folder.', {
+  forbid('base-imports-no-folder', 'base/ does not import from other folders.', {
     from: /^broker\/base\//,
     to: /^(contract|broker|electron|renderer|e2e|scripts)\//,
     allowedTargets: /^broker\/base\//,
   }),
   forbid('base-uses-no-node-module', 'base/ uses no Node module, because wire/ and raft/ depend on it.', {
     from: /^broker\/base\//,
-    to: CORE,
+    to: NODE_BUILTIN,
     allowedSources: TEST_FILE,
   }),
   forbid('contract-imports-only-zod', 'contract/ imports only zod.', {
@@ -75,7 +75,10 @@ export const importRules: readonly ImportRule[] = [
     from: /^renderer\//,
     to: /^(broker|electron|e2e|scripts)\//,
   }),
-  forbid('renderer-uses-no-node-module', 'The renderer is a web page.', { from: /^renderer\//, to: CORE }),
+  forbid('renderer-uses-no-node-module', 'The renderer is a web page.', {
+    from: /^renderer\//,
+    to: NODE_BUILTIN,
+  }),
   forbid('broker-runs-without-app', 'The broker runs without the app.', {
     from: /^broker\//,
     to: /^(contract|electron|renderer|e2e|scripts|resources)\//,
@@ -115,7 +118,7 @@ export const importRules: readonly ImportRule[] = [
     to: /^node:(net|tls|fs|dgram|http|https|worker_threads)(\/|$)/,
     allowedSources: TEST_FILE,
   }),
-  forbid('serde-has-no-io', 'serde/ converts payloads to text, without I/O. Lookups are passed in.', {
+  forbid('serde-has-no-io', 'serde/ converts payloads to text, without I/O. Callers pass in the schemas.', {
     from: /^broker\/serde\//,
     to: /^broker\/(?!base\/|serde\/|wire\/)|^node:/,
     allowedSources: TEST_FILE,
@@ -131,7 +134,7 @@ export const importRules: readonly ImportRule[] = [
   }),
   forbid('raft-has-no-io', 'raft/ uses no clock, socket or disk.', {
     from: /^broker\/raft\//,
-    to: CORE,
+    to: NODE_BUILTIN,
     allowedSources: TEST_FILE,
   }),
   forbid(

@@ -23,7 +23,7 @@ describe('the compatibility page', () => {
     expect(readPage('')).toEqual([])
   })
 
-  it('adds one remark to an earlier result if the toolchain is missing', () => {
+  it('marks an earlier result as not run on this machine, but only once', () => {
     const markedRun = markAsEarlierResult(row.runs[1])
     expect(markedRun.result).toBe('passed earlier; not run on this machine')
     expect(markAsEarlierResult(markedRun)).toEqual(markedRun)

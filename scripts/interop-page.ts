@@ -28,7 +28,7 @@ const NOT_HERE = 'not run on this machine'
 const NO_DURATION = '–'
 const MAX_RESULT_CHARACTERS = 160
 
-/** Returns the result of a program that cannot run on this machine: the earlier result with a remark. */
+/** For a program that cannot run on this machine, keeps its earlier result and adds a remark that says so. */
 export function markAsEarlierResult({ result, durationMs }: RunResult): RunResult {
   const isKnown = durationMs !== null && !result.endsWith(NOT_HERE)
   return {
@@ -88,7 +88,7 @@ function shorten(text: string): string {
 }
 
 /** Characters with a special meaning in Markdown, and the HTML entities that escape them. */
-const REFERENCES: readonly (readonly [string, string])[] = [
+const HTML_ENTITIES: readonly (readonly [string, string])[] = [
   ['&', '&amp;'],
   ['|', '&#124;'],
   ['<', '&lt;'],
@@ -97,11 +97,14 @@ const REFERENCES: readonly (readonly [string, string])[] = [
 ]
 
 function escapeMarkdown(text: string): string {
-  return REFERENCES.reduce((result, [character, reference]) => result.replaceAll(character, reference), text)
+  return HTML_ENTITIES.reduce(
+    (result, [character, reference]) => result.replaceAll(character, reference),
+    text,
+  )
 }
 
 function unescapeMarkdown(text: string): string {
-  return REFERENCES.reduceRight(
+  return HTML_ENTITIES.reduceRight(
     (result, [character, reference]) => result.replaceAll(reference, character),
     text,
   )

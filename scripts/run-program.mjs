@@ -1,8 +1,8 @@
 /**
  * Runs a program as a child process. Forwards signals to the program and exits with its exit code. When this process
- * ends, the IPC channel closes and the program stops. When npm is killed, it does not stop its child processes. So
- * this process checks regularly whether its parent processes are running. This file is plain JavaScript, because it
- * runs with the installed Node.
+ * ends, the IPC channel closes and the program stops. A killed npm does not stop its child processes, so this process
+ * also polls whether its parent processes are still running. This file is plain JavaScript, because it runs with the
+ * installed Node.
  */
 import { spawn } from 'node:child_process'
 import fs from 'node:fs'
@@ -17,7 +17,7 @@ const FORWARDED = /** @type {const} */ (['SIGINT', 'SIGTERM', 'SIGHUP'])
 export const LONG_RUNNING_NODE_FLAGS = ['--max-semi-space-size=16']
 
 /**
- * Interval of the checks whether npm is still running. A shell between npm and this process may run longer than npm.
+ * How often to check that npm is still running. The shell between npm and this process can outlive npm.
  */
 const PARENT_CHECK_INTERVAL_MS = 400
 
@@ -63,8 +63,8 @@ export function runProgram(program, args, { cwd, env = process.env, onError, onE
 }
 
 /**
- * Calls `onExit` once when the parent process or npm ends. Only processes with an IPC channel or npm as a parent are
- * stopped.
+ * Calls `onExit` once when the parent process or npm ends. Does nothing unless this process has an IPC channel or was
+ * started by npm.
  * @param {() => void} onExit
  * @returns {() => void} stops watching
  */

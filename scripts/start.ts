@@ -38,7 +38,7 @@ function chooseHost(): Host {
   return { kind: 'http', notice: 'Electron is not available. The app runs in a browser instead.' }
 }
 
-/** The runtime of ELECTRON_OVERRIDE_DIST_PATH, or the downloaded one. */
+/** Returns the Electron executable in ELECTRON_OVERRIDE_DIST_PATH or in node_modules. */
 function findElectron(): string | null {
   const overrideFolder = process.env['ELECTRON_OVERRIDE_DIST_PATH']
   const folder = overrideFolder ?? path.join(root, 'node_modules', 'electron', 'dist')

@@ -65,8 +65,8 @@ export function findKcat(): Tool {
 }
 
 /**
- * Returns the Electron runtime of ELECTRON_OVERRIDE_DIST_PATH or the downloaded runtime. Starts a virtual display if
- * necessary.
+ * Returns the Electron runtime of ELECTRON_OVERRIDE_DIST_PATH or the downloaded runtime. If there is no display, also
+ * returns the path of Xvfb.
  */
 export function findElectronRuntime():
   | (Tool & { readonly display: string })

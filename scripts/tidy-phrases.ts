@@ -9,7 +9,7 @@ export interface SourceFile {
 /** These files contain the phrases as examples, or texts that are generated from other folders. */
 const NOT_CHECKED = /^STYLE\.md|^scripts\/tidy|^docs\/reference\//
 
-/** A phrase and the usual words for it. */
+/** A banned phrase, and what to write instead. */
 interface Phrase {
   readonly pattern: RegExp
   readonly replacement: string
@@ -48,10 +48,10 @@ const PHRASES: readonly Phrase[] = [
   { pattern: /\bstands? still\b/i, replacement: '"is frozen", "is blocked"' },
 ]
 
-/** Characters of the text around a phrase in a finding. */
+/** How many characters a finding shows on each side of the phrase. */
 const CONTEXT_LENGTH = 30
 
-/** Phrases in comments, texts and documents. Code cannot contain them, so the whole file is searched. */
+/** Finds the phrases in a file. They never occur in code, so searching the whole file gives no false positives. */
 export function phraseFindings({ name, text }: SourceFile): string[] {
   if (NOT_CHECKED.test(name)) return []
   const singleLine = text.replace(/\s*\n\s*(?:\*(?!\/)|\/\/)?\s*/g, ' ') // a phrase may continue in the next line

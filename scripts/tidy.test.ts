@@ -43,11 +43,15 @@ describe('tidy', () => {
     ['a long file', { 'broker/log/a.ts': 'x\n'.repeat(601) }, 'split it'],
     ['a handler without a schema', { 'broker/handlers/99-nothing.ts': '' }, 'no schema'],
     [
-      'an area without a service',
+      'a contract module without a service',
       { 'contract/index.ts': `import { acls } from './acls.ts'\n` },
       'electron/services/acls',
     ],
-    ['a gap in the decisions', { 'docs/adr/0001-a.md': '', 'docs/adr/0003-c.md': '' }, 'number 2 is missing'],
+    [
+      'a gap in the ADR numbers',
+      { 'docs/adr/0001-a.md': '', 'docs/adr/0003-c.md': '' },
+      'number 2 is missing',
+    ],
     ['a forbidden phrase in a comment', { 'contract/a.ts': '/** Wakes whoever\n * waits. */' }, 'the caller'],
     ['a forbidden phrase in a text', { 'contract/a.ts': `const text = 'It went on.'` }, 'continued'],
     ['a forbidden phrase in a document', { 'README.md': 'The topic is\ngone.' }, 'was deleted'],

@@ -1,5 +1,5 @@
 /**
- * Rules for this repository that a linter does not have. Each finding has a suggestion. `tidy.test.ts`
+ * Custom lint rules for this repository. Each finding has a suggestion. `tidy.test.ts`
  * applies the rules to the repository, and tests each rule with an example of a violation.
  */
 import fs from 'node:fs'
@@ -147,7 +147,7 @@ function contractFindings({ files, exists, read }: RepositoryTree): string[] {
   )
 }
 
-/** Decision records are numbered without gaps. */
+/** The ADRs are numbered without gaps. */
 function decisionFindings({ exists, read }: RepositoryTree): string[] {
   if (!exists('docs/adr')) return []
   const numbers = read('docs/adr')

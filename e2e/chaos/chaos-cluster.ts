@@ -8,15 +8,15 @@ import { SeededRandom } from '#broker/base/random'
 import type { Isolation } from '#broker/cluster/node-host'
 import { type RunningCluster, startCluster } from '#broker/start-cluster'
 
-/** The faults and their duration. */
+/** Which nodes to kill, how often, and for how long the run lasts. */
 export interface ChaosPlan {
   readonly seconds: number
   readonly isolation: Isolation
-  /** `all` also includes the controllers. */
+  /** The nodes that can be killed. `all` means brokers and controllers. */
   readonly victims: 'brokers' | 'all'
   /** Time between two kills. The node is restarted after half of this time. */
   readonly killEveryMs: number
-  /** Selects the nodes to kill and, in some workloads, when a worker crashes. */
+  /** The random seed. It determines which nodes are killed and, in some workloads, when a worker crashes. */
   readonly seed: number
   /** Called after each kill interval. */
   readonly onProgress?: (line: string) => void
@@ -24,7 +24,7 @@ export interface ChaosPlan {
 
 const BROKERS = 3
 const CONTROLLERS = 3
-/** Maximum time after the last kill until all replicas are in sync and equal. */
+/** How long to wait after the last kill for all replicas to be in sync and identical. */
 const REPLICATION_TIMEOUT_MS = 60_000
 
 /** Three brokers and three controllers with the fast profile. */
@@ -94,13 +94,13 @@ export async function killAtRandom(
 /** The result of comparing the log files of a topic's replicas byte by byte. */
 export interface ReplicaComparison {
   readonly equalCount: number
-  /** One line for each partition with different replicas. */
+  /** One line for each partition whose replicas differ. */
   readonly differentPartitions: readonly string[]
 }
 
 /**
  * Waits until every replica is in sync, then compares the log files. If they differ, it compares them again, because a
- * follower can be in sync shortly before it has the last batch.
+ * follower can be in the ISR before it has fetched the last batch.
  */
 export async function compareReplicas(
   cluster: RunningCluster,

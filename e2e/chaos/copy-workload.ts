@@ -42,7 +42,7 @@ export interface CopyOutcome {
   /** Workers that crashed within a transaction. */
   readonly crashes: number
   readonly transactions: { readonly committed: number; readonly aborted: number }
-  /** Number of written values, and their sum. */
+  /** How many numbers were written to the source topic. */
   readonly numbers: number
   readonly sum: number
   /** Sum of the copied values. It must be twice `sum`. */
@@ -104,7 +104,7 @@ export async function runCopyWorkload(plan: ChaosPlan): Promise<CopyOutcome> {
   }
 }
 
-/** Writes 0, 1, 2… until `signal` aborts. When all values are acknowledged, resolves with their number. */
+/** Writes 0, 1, 2… until `signal` aborts. Resolves with the count after all records are acknowledged. */
 async function writeNumbers(client: KafkaClient, signal: AbortSignal): Promise<number> {
   const producer = client.producer({ deliveryTimeoutMs: DELIVERY_TIMEOUT_MS })
   let next = 0
@@ -140,8 +140,8 @@ async function runWorker(job: CopyJob, worker: number): Promise<void> {
       deliveryTimeoutMs: DELIVERY_TIMEOUT_MS,
     })
     try {
-      // This ends an open transaction of the previous worker. Otherwise, the consumer would wait for the end of this
-      // transaction before it reads the committed offsets.
+      // InitProducerId aborts the previous worker's open transaction. Until then, the consumer cannot fetch the
+      // committed offsets.
       await producer.init({ timeoutMs: DELIVERY_TIMEOUT_MS })
       await consumer.subscribe([SOURCE])
       while (!job.stop.aborted) {

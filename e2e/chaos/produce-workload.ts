@@ -18,7 +18,7 @@ const TOPIC = 'chaos'
 const PARTITIONS = 6
 /** Maximum number of unacknowledged records. */
 const MAX_IN_FLIGHT = 4_000
-/** Limits the send rate, so that the values of three minutes fit in memory. */
+/** Limits the send rate, so that all values of a three-minute run fit in memory. */
 const RECORDS_PER_MS = 25
 const DELIVERY_TIMEOUT_MS = 120_000
 /** After this number of empty polls, the consumer has read the complete log. */
@@ -27,13 +27,13 @@ const MAX_EMPTY_POLLS = 6
 export interface ProduceOutcome {
   readonly kills: number
   readonly acknowledgedCount: number
-  /** Rejected sends by error. */
+  /** The number of failed sends for each error. */
   readonly failureCounts: Readonly<Record<string, number>>
   /** Acknowledged records that are missing in the log. */
   readonly lostCount: number
   /** Records that are in the log more than once. */
   readonly duplicateCount: number
-  /** Records that are in the log after a later record of the same partition. */
+  /** Records that are out of order within their partition. */
   readonly outOfOrder: number
   /** Longest time without an acknowledgement. */
   readonly longestGapMs: number

@@ -33,7 +33,7 @@ const LAST_RECORD = 'end'
 const READ_TIMEOUT_MS = 60_000
 const MAX_DIFFERENCES_SHOWN = 10
 
-/** Errors of a commit after the coordinator has aborted the transaction because of the timeout. */
+/** The errors that a commit returns if the coordinator has already aborted the transaction on timeout. */
 const ABORTED_COMMIT_ERRORS: ReadonlySet<string> = new Set([
   'PRODUCER_FENCED',
   'INVALID_PRODUCER_EPOCH',
@@ -122,13 +122,14 @@ async function produce(run: WorkloadRun, producer: number, random: Random): Prom
     })
     try {
       await transactions.init({ timeoutMs: END_TIMEOUT_MS })
-      // The last producer only ends an open transaction of the previous producer.
+      // After the stop, one last producer starts only to end the transaction that its predecessor left open.
       isLast = run.stop.aborted
       while (!run.stop.aborted && (await runTransaction(run, transactions, { producer, random }))) {
         await delay(random.below(MAX_PAUSE_MS))
       }
     } catch {
-      // The producer was fenced, or only a new producer can continue. The outcome is recorded.
+      // The producer was fenced or had a fatal error. The transaction's outcome is already recorded, so start a new
+      // producer.
       await delay(MAX_PAUSE_MS)
     }
     await client.close()
@@ -160,7 +161,7 @@ async function runTransaction(
     const result = transactions.send({ topic: TOPIC, partition, key: null, value: Buffer.from(value) })
     result.catch(() => undefined) // the commit fails with the same error
     sending.push(result)
-    if (random.below(8) === 0) await delay(1) // later partitions are added while earlier records are already written
+    if (random.below(8) === 0) await delay(1) // adds partitions to a transaction that already has records
   }
   const action = random.below(20)
   if (action === 0) return false

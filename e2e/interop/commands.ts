@@ -28,7 +28,7 @@ export interface StartedCommand {
 const MAX_KEPT_CHARACTERS = 10_000_000
 
 /**
- * Maximum length of the output that is written to the file. If the output is longer, only the end is added.
+ * Maximum number of characters that are written to the log file. Of any further output, only the end is logged.
  */
 const MAX_LOGGED_CHARACTERS = 20_000_000
 const LOGGED_END_CHARACTERS = 20_000
@@ -74,7 +74,7 @@ export class Commands {
     this.#running.add(child)
     const stdout = this.#collect(child.stdout)
     const stderr = this.#collect(child.stderr)
-    // If a command ends early, writing its input fails. The exit code describes this problem better.
+    // If a command ends early, writing its input fails. Ignore that error: the exit code says more.
     child.stdin.on('error', () => {})
     child.stdin.end(command.input ?? '')
     const whenEnded = this.#endOf(child)

@@ -10,7 +10,7 @@ import { javaCommand } from './toolchains.ts'
 
 const POLL_INTERVAL_MS = 200
 
-/** Runs a class in `java/` with the address of the cluster. The exit code is the result. */
+/** Runs a class in `java/` with the cluster's bootstrap servers. It passes if it exits with code 0. */
 function javaProgram(mainClass: string): Program['run'] {
   return async ({ bootstrap, commands }) => void (await commands.run(javaCommand(mainClass, [bootstrap])))
 }

@@ -47,8 +47,8 @@ export const metricsPrograms: readonly Program[] = [
   },
 ]
 
-/** Returns the metrics addresses. */
-async function loadLoupe({ cluster, bootstrap, commands }: Run): Promise<readonly string[]> {
+/** Sends traffic to the Loupe cluster, and returns the URLs of its metrics endpoints. */
+async function sendLoadToLoupe({ cluster, bootstrap, commands }: Run): Promise<readonly string[]> {
   const urls = cluster.supervisor.nodes.map(({ metricsUrl }) => metricsUrl)
   await commands.run(javaCommand('MetricsLoad', [bootstrap, urls.join()]))
   return urls
@@ -56,7 +56,7 @@ async function loadLoupe({ cluster, bootstrap, commands }: Run): Promise<readonl
 
 async function compareMBeans(run: Run): Promise<void> {
   const ownMBeans: MBean[] = []
-  for (const url of await loadLoupe(run)) {
+  for (const url of await sendLoadToLoupe(run)) {
     const { value } = MBeans.parse(await (await fetch(`${url}/jolokia/read/*:*`)).json())
     for (const [name, attributes] of Object.entries(value)) ownMBeans.push([name, ...Object.keys(attributes)])
   }
@@ -95,7 +95,7 @@ function checkCoverage(
   expectEqual('monitored metrics with an attribute that Loupe does not have', missing, [])
 }
 
-/** The keys have the form of `MONITORED_METRICS`. */
+/** The map's keys have the same `TYPE ENTRY` form as `MONITORED_METRICS`. */
 function attributesByMetric(mbeans: readonly MBean[]): ReadonlyMap<string, readonly string[]> {
   const metrics = new Map<string, readonly string[]>()
   for (const [text = '', ...attributes] of mbeans) {
@@ -109,7 +109,7 @@ function attributesByMetric(mbeans: readonly MBean[]): ReadonlyMap<string, reado
 function keysOf([text = '', ...attributes]: MBean): string[] {
   const name = parseObjectName(text)
   if (name === null) return []
-  // Kafka creates the meters of an API with its first request.
+  // Kafka creates the meters of an API only when it first receives such a request.
   const isVariable = (key: string) => VARIABLE_KEYS.has(key) || (key === 'request' && text.includes('PerSec'))
   const properties = Object.fromEntries(
     Object.entries(name.properties).map(([key, value]) => [key, isVariable(key) ? '' : value]),
@@ -118,7 +118,7 @@ function keysOf([text = '', ...attributes]: MBean): string[] {
 }
 
 async function queryPrometheus(run: Run): Promise<void> {
-  const targets = (await loadLoupe(run)).map((url) => new URL(url).host)
+  const targets = (await sendLoadToLoupe(run)).map((url) => new URL(url).host)
   const config = {
     global: { scrape_interval: '3s' },
     rule_files: ['rules.yml'],

@@ -56,7 +56,7 @@ export const MONITORED_METRICS = Object.entries(BY_TYPE).flatMap(([type, entries
   entries.split(/\s+/).map((entry) => `${type} ${entry}`),
 )
 
-/** Kafka 4 removed these metrics with ZooKeeper and the old group coordinator. */
+/** Kafka 4 removed these metrics together with ZooKeeper and the old group coordinator. */
 export const REMOVED_METRICS = [
   'DelayedOperationPurgatory Rebalance',
   'DelayedOperationPurgatory Heartbeat',

@@ -89,7 +89,7 @@ async function compareAll(run: Run): Promise<void> {
       .replace(/^\S+ --bootstrap-server \S+/, '')
       .replace('--execute', '--dry-run')
       .replace(OFFSETS_FILE, offsetsFile)
-    // The tool gets the requested offsets, not the planned ones, so that it limits them to the log itself.
+    // The tool gets the requested offsets, not the planned ones, so that its own clamping to the log range is tested.
     if (strategy.type === 'file')
       fs.writeFileSync(
         offsetsFile,
@@ -111,7 +111,7 @@ async function compareAll(run: Run): Promise<void> {
 
 /** Creates two partitions whose first records are deleted, and a group with offsets in the middle of each. */
 async function prepare(client: KafkaClient): Promise<void> {
-  const configs = new Map([['retention.ms', '-1']]) // the records are old
+  const configs = new Map([['retention.ms', '-1']]) // retention would delete these old timestamps
   await client.admin.createTopics([{ name: TOPIC, partitionCount: 2, replicationFactor: 1, configs }])
   const producer = client.producer()
   for (const partition of [0, 1]) {

@@ -20,7 +20,7 @@ export interface Run {
 export interface Program {
   readonly name: string
   readonly toolchain: ToolchainName
-  /** Name of the package in the manifest of the toolchain. The result table shows its version. */
+  /** The package name in the toolchain's dependency file, such as `go.mod`. The result table shows its version. */
   readonly package: string
   readonly checks: string
   /** Maximum time for one run. Default: 60 s. */

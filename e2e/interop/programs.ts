@@ -13,7 +13,7 @@ import { securedKafkaPrograms } from './security/secured-kafka.ts'
 import { securityToolsProgram } from './security/security-tools.ts'
 import { goCommand, goTestCommand, pythonCommand, rustCommand } from './toolchains.ts'
 
-/** Runs a test program of this folder with the bootstrap servers of the cluster. The exit code is the result. */
+/** Runs a test program of this folder with the bootstrap servers of the cluster. It passes if it exits with code 0. */
 function ownProgram(commandFor: (args: readonly string[]) => Command): Program['run'] {
   return async ({ bootstrap, commands }: Run) => void (await commands.run(commandFor([bootstrap])))
 }

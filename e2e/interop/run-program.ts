@@ -13,7 +13,7 @@ export interface Outcome {
   /** The reason for the failure, or null if the program passed. */
   readonly failure: string | null
   readonly durationMs: number
-  /** Path of the output of the program and the warnings of the brokers. Only kept after a failure. */
+  /** The log file with the program's output and the brokers' warnings. Only kept after a failure. */
   readonly outputPath: string
 }
 
@@ -22,7 +22,7 @@ const DEFAULT_LIMIT_MS = 60_000
 /** Maximum number of broker warnings and errors in the output of a failed program. */
 const MAX_BROKER_LINES = 200
 
-/** @param interruption stops the run. The result is then a failure. */
+/** Runs one program. Aborting `interruption` stops the run, which then counts as failed. */
 export async function runProgram(
   program: Program,
   brokers: number,

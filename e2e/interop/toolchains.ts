@@ -1,6 +1,6 @@
 /**
- * Finds the toolchains of the programs on this machine, downloads their packages and builds the programs. Packages have
- * exact versions. They are downloaded by the usual package clients and stored in `.loupe/interop`.
+ * Finds the installed toolchains (Java, Go, Python, Rust), downloads the client libraries and builds the test programs.
+ * Packages have exact versions. They are downloaded by the usual package clients and stored in `.loupe/interop`.
  */
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'

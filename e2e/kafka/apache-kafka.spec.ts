@@ -12,7 +12,7 @@ const BOOTSTRAP = process.env['LOUPE_KAFKA'] ?? ''
 const TOPIC = 'letters'
 const RECORD_COUNT = 2_000
 
-/** Above 2^53: a double would end in 992. */
+/** 2^53 + 1. A double would round it to …992. */
 const LARGE_INTEGER = '9007199254740993'
 
 const gridOf = (page: Page) => page.getByRole('grid', { name: `Records of ${TOPIC}` })

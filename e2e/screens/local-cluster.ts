@@ -16,7 +16,7 @@ export async function killNode(page: Page, node: string): Promise<void> {
   await page.getByRole('button', { name: 'Kill', exact: true }).click()
 }
 
-/** Selects an action in the menu of a node. */
+/** Selects an action in a node's menu. */
 export async function selectAction(page: Page, node: string, entry: string): Promise<void> {
   await page.getByRole('button', { name: `${node} actions` }).click()
   await page.getByRole('menuitem', { name: entry }).click()

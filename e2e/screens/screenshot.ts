@@ -2,7 +2,7 @@
 import path from 'node:path'
 import type { Page } from '@playwright/test'
 
-/** Folder of the screenshots. Without it, no screenshots are taken. */
+/** The output folder. If it is not set, no screenshots are taken. */
 const SCREENSHOT_FOLDER = process.env['LOUPE_SCREENSHOTS']
 
 /** Saves a screenshot as `NAME.png` if LOUPE_SCREENSHOTS is set. */

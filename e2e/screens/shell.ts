@@ -22,7 +22,7 @@ export async function waitForLocalCluster(page: Page): Promise<void> {
   await page.waitForTimeout(300) // the first-run page may still be opening
   if (await openButton.isVisible()) await openButton.click()
   await goTo(page, 'Local cluster')
-  // The controller has its address before the brokers, but clients cannot use it.
+  // Look only at broker rows: the controller shows its address earlier, but clients cannot connect to it.
   const brokers = page.getByRole('row', { name: /^Broker \d/ })
   await expect(brokers.getByText('127.0.0.1:').first()).toBeVisible({ timeout: scaledMs(30_000) })
   const demo = page.locator('.cluster-demo', { hasText: 'Demo data' })
@@ -35,7 +35,7 @@ export async function goTo(page: Page, name: (typeof NAVIGATION)[number]): Promi
   await page.getByRole('link', { name, exact: true }).first().click()
 }
 
-/** Opens the page with this address. The address starts with `#`. */
+/** Navigates to a route, such as `#/c/local/topics`. */
 export async function goToAddress(page: Page, address: string): Promise<void> {
   await page.evaluate((hash) => {
     location.hash = hash

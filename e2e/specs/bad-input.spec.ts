@@ -32,7 +32,7 @@ test('shows the bytes of a value that is not valid UTF-8', async ({ loupe: { pag
   await expect(inspectorOf(page)).toContainText('The bytes are not valid UTF-8.')
 })
 
-test('shows the first records of a topic that was empty, and counts later ones', async ({
+test('shows the first records that arrive in an empty topic, and a count of newer records', async ({
   loupe: { page },
 }) => {
   await goTo(page, 'Local cluster')

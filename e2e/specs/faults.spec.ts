@@ -9,7 +9,9 @@ import { killNode, nodeCell, nodeRow, selectAction } from '../screens/local-clus
 import { saveScreenshot } from '../screens/screenshot.ts'
 import { goTo, goToAddress, waitForLocalCluster } from '../screens/shell.ts'
 
-/** The page must not wait for a timeout, because the supervisor reports the state of the controller. */
+/**
+ * Short, because the page learns the controller's state from the supervisor and must not wait for a request timeout.
+ */
 const SHORT_TIMEOUT = { timeout: scaledMs(3_000) }
 
 test.describe.configure({ mode: 'serial', timeout: scaledMs(60_000) })

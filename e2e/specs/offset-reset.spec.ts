@@ -127,7 +127,9 @@ test('reports positions outside the log, and uses the nearest offset', async ({ 
   await expect(time).toHaveValue(/^2026-01-0\d \d\d:\d\d:05$/)
 })
 
-test('moves all partitions with the flag, and one partition with its mark', async ({ loupe }) => {
+test('moves all partitions by dragging the flag, and one partition by dragging its marker', async ({
+  loupe,
+}) => {
   const { page } = loupe
   await commit(await clientOf(loupe), 'dragged', 10)
   await openReset(page, 'dragged')
@@ -144,7 +146,7 @@ test('moves all partitions with the flag, and one partition with its mark', asyn
   const offsets = () =>
     Promise.all(PARTITIONS.map(async (partition) => Number(await newOffset(page, partition).inputValue())))
   const flag = page.getByRole('slider', { name: 'Start time of all selected partitions' })
-  // The axis shows an hour until the start of the log is known.
+  // The time axis covers only the last hour until the log start timestamp has loaded.
   await expect
     .poll(async () => Number(await flag.getAttribute('aria-valuemin')))
     .toBeGreaterThan(Date.now() - 2 * RECORDS_PER_PARTITION * STEP_MS)
@@ -176,7 +178,7 @@ test('starts at the first record that matches the conditions', async ({ loupe })
   await filter.press('Enter')
   await expect(effect(page)).toContainText(`${TOPIC}-0 and ${TOPIC}-2: no record matches`)
   await expect(effect(page)).toContainText('3 read again')
-  // Another client changes the group. The page does not repeat a search by itself, so it still shows the old plan.
+  // Another client changes the group. The page does not rerun the search automatically, so it still shows the old plan.
   await kafka.admin.alterGroupOffsets('matching', [{ topic: TOPIC, partition: 1, offset: 2 }])
   await page.getByRole('button', { name: 'Apply', exact: true }).click()
   await expect(page.getByText(`The plan for ${TOPIC}-1 was out of date.`)).toBeVisible()

@@ -82,7 +82,8 @@ test('corrects a draft, keeps it after a reload, and registers it', async ({ lou
   const id = await registerSchema(registry, 'tickets-value', {
     schema: record('Ticket', [{ name: 'seat', type: 'int' }]),
   })
-  // The format of Confluent's serializers: a zero, the schema id and the Avro data. The seat is 21.
+  // Confluent's wire format: the magic byte 0, the schema id, and the Avro data (42 is the zigzag encoding of seat =
+  // 21).
   const value = Buffer.from([0, 0, 0, 0, 0, 42])
   value.writeUInt32BE(id, 1)
   await withKafkaClient(bootstrap, (client) =>

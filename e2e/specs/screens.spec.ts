@@ -8,7 +8,7 @@ import { registerSchema, registryUrlOf } from '../screens/schema-registry.ts'
 import { saveScreenshot } from '../screens/screenshot.ts'
 import { goToAddress, waitForLocalCluster } from '../screens/shell.ts'
 
-/** Name and address of the screen, and a text that appears with its data. */
+/** Columns: the screen's name, its route, and a text that appears when its data has loaded. */
 const SCREENS = [
   ['overview', '#/c/local/overview', 'clicks'],
   ['topics', '#/c/local/topics', 'orders.dead-letters'],

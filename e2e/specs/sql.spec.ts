@@ -51,7 +51,7 @@ test('joins two topics, draws a chart, exports Parquet and reads it back', { tag
   await expect(
     page.getByRole('figure', { name: 'revenue by city' }).locator('.recharts-bar-rectangle').first(),
   ).toBeVisible()
-  // The chart ignores the pointer until it has measured itself.
+  // The chart ignores the pointer until its layout is complete.
   await expect(async () => {
     await page.locator('.recharts-bar-rectangle').first().hover({ force: true })
     await expect(page.locator('.table-row--marked')).toHaveCount(1, { timeout: 1_000 })

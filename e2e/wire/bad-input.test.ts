@@ -157,7 +157,7 @@ describe('invalid lengths in a request', () => {
     ['a negative number of topics', Buffer.concat([headerOf(3, 1), int32(-7)])],
     ['a name longer than the request', Buffer.concat([headerOf(3, 1), int32(1), Buffer.from([0x7f, 0xff])])],
     ['a million tagged fields', Buffer.concat([headerOf(3, 12), Buffer.from([0xc0, 0x84, 0x3d])])],
-    ['a varint without an end', Buffer.concat([headerOf(3, 12), Buffer.alloc(20, 0xff)])],
+    ['an unterminated varint', Buffer.concat([headerOf(3, 12), Buffer.alloc(20, 0xff)])],
   ])('closes the connection after %s, without allocating memory', async (_what, body) => {
     const initialValue = process.memoryUsage().rss
     client.writeFrame(body)
@@ -197,7 +197,10 @@ describe('invalid record batches', () => {
   }
 
   it.each([
-    ['a length above the available bytes', (b: Buffer) => b.writeInt32BE(1_000, BATCH_OFFSETS.batchLength)],
+    [
+      'a length that exceeds the available bytes',
+      (b: Buffer) => b.writeInt32BE(1_000, BATCH_OFFSETS.batchLength),
+    ],
     [
       'a length that is smaller than the header',
       (b: Buffer) => b.writeInt32BE(10, BATCH_OFFSETS.batchLength),
@@ -346,7 +349,7 @@ describe('a broker that receives invalid values', () => {
   })
 })
 
-/** Sends the requests one after another. Connects again after a request without a response. */
+/** Sends the requests one after another. Reconnects if a request gets no response. */
 async function sendAll(codec: AnyApiCodec, version: number, requests: readonly unknown[]): Promise<void> {
   let connection = await RawClient.connect(bootstrap())
   for (const request of requests) {

@@ -135,7 +135,7 @@ describe('a running cluster', () => {
       const { brokers } = await first.client.admin.describeCluster()
       expect(brokers.map(({ brokerId }) => brokerId)).toEqual([1, 3, 4])
       expect(fs.existsSync(path.join(first.dataDir, 'node-2'))).toBe(false)
-      // The added broker has the id of the removed broker, but must not have the state of that broker.
+      // The new broker reuses the id of the removed broker, but must not inherit its state.
       const addedAgain = await callControlPort(first, 'POST', '/brokers')
       expect(addedAgain).toMatchObject({ code: 200, body: { id: 2, removal: null } })
       expect((await callControlPort(first, 'DELETE', '/brokers/2')).body.removal).toMatchObject({
@@ -287,7 +287,8 @@ describe('a cluster with combined nodes', () => {
       await produceRecords(combinedCluster, 'orders', 20)
       const { leaderId, voters, observers } = await combinedCluster.client.admin.describeQuorum()
       expect(voters.map(({ nodeId }) => nodeId)).toEqual([1, 2, 3])
-      // A broker that fetches with its voter id would receive uncommitted records.
+      // A combined node must not also fetch as an observer: with its voter id, it would receive uncommitted metadata
+      // records.
       expect(observers).toEqual([])
       await callControlPort(combinedCluster, 'POST', `/brokers/${leaderId}/kill`)
       await expect

@@ -190,7 +190,7 @@ describe('a command', () => {
 
   it('reports and stores the new port of the app when port 9092 is in use', async () => {
     const server = net.createServer()
-    // The port is in use by this test or by another program.
+    // Occupies the port. If another program already has it, that works too.
     await new Promise<void>((resolve) =>
       server.once('error', () => resolve()).listen(9_092, '127.0.0.1', resolve),
     )

@@ -1,4 +1,4 @@
-/** Client libraries while the leader is killed: no acknowledged record is lost or duplicated. */
+/** Tests client libraries while the leader is killed: no acknowledged record is lost or duplicated. */
 import { setTimeout as delay } from 'node:timers/promises'
 import { Worker } from 'node:worker_threads'
 import { Consumer, ProduceAcks, Producer, stringDeserializers, stringSerializers } from '@platformatic/kafka'

@@ -1,5 +1,5 @@
 /**
- * Client libraries while brokers and controllers are killed: no acknowledged record is lost, duplicated or
+ * Tests client libraries while brokers and controllers are killed: no acknowledged record is lost, duplicated or
  * reordered.
  */
 import { spawn, spawnSync } from 'node:child_process'
@@ -128,7 +128,7 @@ describe('a cluster of three brokers and three controllers', () => {
     for (let round = 0; round < 8; round += 1) {
       const transaction = await producer.transaction()
       const values = [`${round}-a`, `${round}-b`]
-      // If one broker fails, kafkajs also repeats its pending requests to other brokers, with new sequence numbers.
+      // If one broker fails, kafkajs also resends its pending requests to the other brokers, with new sequence numbers.
       for (const [partition, value] of values.entries())
         await transaction.send({ topic, messages: [{ value, partition }] })
       if (round === 2) {

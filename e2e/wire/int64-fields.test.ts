@@ -1,5 +1,5 @@
 /**
- * All 64-bit integers in all fields of all APIs: the broker responds, and the connection stays open. The
+ * Sends extreme values in every int64 field of every API. The broker must respond and keep the connection open. The
  * requests are created from the schemas, so new APIs are included automatically.
  */
 import { afterAll, beforeAll, describe, expect, it } from 'vitest'
@@ -24,13 +24,16 @@ const TRANSACTION = 'int64-transaction'
 
 const VALUES = [-1, 0, ...LARGE_INTEGERS]
 
-/** Minimum number of 64-bit fields in requests. With fewer fields the test would be incomplete. */
+/** Guards against an empty test: the request schemas must yield at least this many int64 fields. */
 const MIN_FIELD_COUNT = 25
 
 /** Above the correlation ids that `RawClient.call` uses. */
 const CORRELATION_ID = 1_000_000_000
 
-/** This value is replaced in the encoded request, because the codecs cannot write offsets above 2^53. */
+/**
+ * The request is encoded with this value, and its bytes are then overwritten, because the codecs cannot write offsets
+ * above 2^53.
+ */
 const PLACEHOLDER = 0x1b_adca_fe15_600d
 const PLACEHOLDER_BYTES = Buffer.from('001badcafe15600d', 'hex')
 
@@ -161,7 +164,7 @@ function validValue(name: string, field: Field, version: number, path: string): 
   }
 }
 
-/** Valid values, with which the broker responds immediately. */
+/** Valid values for the other fields, chosen so that the broker responds immediately. */
 const VALID_VALUES: Readonly<Record<string, unknown>> = {
   replicaId: -1,
   memberId: '',

@@ -1,4 +1,4 @@
-/** The library function `startCluster()`: the options, and the files after the stop. */
+/** Tests `startCluster()`: its options, and which files it leaves behind after `stop()`. */
 import { spawnSync } from 'node:child_process'
 import fs from 'node:fs'
 import os from 'node:os'

@@ -70,7 +70,7 @@ describe('quirk 11: producer epochs and sequence numbers', () => {
   })
 
   it.each([3, 9, 13])(
-    'returns the original offset for a duplicate of the last five batches, in v%i',
+    'returns the original offset for a retry of any of the last five batches, in v%i',
     async (version) => {
       const topic = await createTopic(client, uniqueName('again'))
       const produceBatch = (sequence: number) => produceTo(client, topic, batchOf(901, sequence), { version })
@@ -105,7 +105,7 @@ describe('quirk 11: producer epochs and sequence numbers', () => {
 })
 
 describe('quirks 12 and 13: fields of record batches', () => {
-  it('12: replaces the leader epoch in the batch of a client', async () => {
+  it('12: overwrites the leader epoch in a produced batch', async () => {
     const topic = await createTopic(client, uniqueName('epoch'))
     for (const partitionLeaderEpoch of [-1, 0, 4_711]) {
       expect(
@@ -204,7 +204,7 @@ describe('quirk 17: read_committed', () => {
     }
   })
 
-  it('returns the aborted transactions among the fetched records, and no records after an open transaction begins', async () => {
+  it('returns the aborted transactions among the fetched records, and no records beyond the last stable offset', async () => {
     const topic = await createTopic(client, uniqueName('aborted'))
     const library = new KafkaClient({
       bootstrapServers: bootstrap().split(','),

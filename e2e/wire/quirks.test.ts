@@ -86,7 +86,7 @@ describe('ApiVersions', () => {
     },
   )
 
-  it('rejects an invalid name of the client software with INVALID_REQUEST', async () => {
+  it('rejects an invalid client software name with INVALID_REQUEST', async () => {
     const response = await client.call(
       apiVersions,
       { clientSoftwareName: 'a b', clientSoftwareVersion: '1' },
@@ -95,7 +95,7 @@ describe('ApiVersions', () => {
     expect(response.errorCode).toBe(42)
   })
 
-  it('advertises only versions to which the broker responds', async () => {
+  it('advertises only versions that the broker can handle', async () => {
     const { apiKeys } = await client.call(apiVersions, {}, 0)
     const schemas = new Map((await loadApis()).map(({ schema }) => [schema.key, schema]))
     let calls = 0

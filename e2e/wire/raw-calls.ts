@@ -38,7 +38,7 @@ export function errorOf(response: { readonly errorCode: number } | null | undefi
   return response === null || response === undefined ? 'no response' : errorNameOf(response.errorCode)
 }
 
-/** Repeats `ask` until it returns a value. */
+/** Calls `ask` repeatedly until it returns a value. */
 export async function eventually<Value>(
   description: string,
   readValue: () => Promise<Value | null>,

@@ -137,7 +137,7 @@ describe('@platformatic/kafka', () => {
     await consumer.close()
   })
 
-  // Its Protobuf payloads have no message indexes, so it cannot read the payloads of other clients.
+  // This library omits the Protobuf message indexes, so it cannot read the payloads of other clients.
   it('PROTOBUF: writes records that Loupe decodes', async () => {
     const topic = await createTopic('platformatic-protobuf')
     const id = await register(`${topic}-value`, 'PROTOBUF', SINGLE_PROTO)
@@ -189,7 +189,7 @@ describe('@kafkajs/confluent-schema-registry', () => {
     await producer.send({ topic, partition: 0, key: null, value })
     await producer.close()
     expect(await shownValues(topic)).toMatchObject([{ kind: 'json', text, schemaKey: id }])
-    // Its Protobuf payloads have no message indexes, so it cannot read the payloads of other clients.
+    // This library omits the Protobuf message indexes, so it cannot read the payloads of other clients.
     if (type === 'PROTOBUF') return
     expect(await encode(id, null, text)).toEqual(value)
     expect(await registry.decode(await encode(id, null, '{"id":6,"note":"b"}'))).toMatchObject({ note: 'b' })

@@ -25,8 +25,10 @@ const PAUSE_MS = 5
 const SECRET = 'confidential'
 const CORRELATION_ID = 77
 /** The API key, the version and the correlation id stay valid, so that the request reaches its handler. */
-const KEPT_BYTES = 8
-/** A malformed request can be a long poll, or have no response. */
+const INTACT_HEADER_BYTES = 8
+/**
+ * How long to wait for a response. A corrupted request can turn into a long poll, or into one that gets no response.
+ */
 const RESPONSE_WAIT_MS = 300
 
 it('survives malformed requests without leaking or changing data', {
@@ -60,7 +62,7 @@ it('survives malformed requests without leaking or changing data', {
   const topicId = (await topics()).get(TOPIC)?.topicId ?? ''
   const requests = ROWS.map(({ key, request, version }) => {
     const handler = brokerTable.get(key)
-    // Each row's request matches its API.
+    // The casts are safe, because each row pairs an API with a request of that API.
     return requestBytes(handler?.api as never, request(topicId) as never, {
       version: version ?? handler?.versions.max ?? -1,
       correlationId: CORRELATION_ID,
@@ -113,7 +115,7 @@ async function attack(bootstrap: string, requests: readonly Buffer[], seed: numb
     } else if (stage !== 'none')
       await client.call(saslAuthenticate, { authBytes: damage(Buffer.from(LOGINS[stage]), random, 0) }, 1)
     client.writeFrame(
-      damage(requests[random.readUInt16BE(30) % requests.length] ?? random, random, KEPT_BYTES),
+      damage(requests[random.readUInt16BE(30) % requests.length] ?? random, random, INTACT_HEADER_BYTES),
     )
     const response = await client.waitForFrame(CORRELATION_ID, RESPONSE_WAIT_MS).catch(() => null) // closed, or no response
     if (stage === 'OAUTHBEARER') expect(String(response), `seed ${seed}`).not.toContain(SECRET)

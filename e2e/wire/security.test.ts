@@ -91,7 +91,7 @@ function librdkafkaSettings(protocol: string, mechanism: string | null): string[
 const kcatArguments = (protocol: string, mechanism: string | null) =>
   kcatSettings(...librdkafkaSettings(protocol, mechanism))
 
-/** Uses the PKCS #12 files with Java's default type, JKS. */
+/** Loads the PKCS #12 files with the Java client's default store type, JKS, which can also read them. */
 function javaProperties(protocol: string, mechanism: (typeof MECHANISMS)[number] | null): string {
   const { username, password } = clientSettings()
   const login =

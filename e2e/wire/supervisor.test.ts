@@ -1,4 +1,4 @@
-/** The supervisor with real threads, ports and folders: the actions of a user, and crashes. */
+/** Tests the supervisor with real threads, ports and folders: starting, stopping and killing nodes, and crashes. */
 import fs from 'node:fs'
 import net from 'node:net'
 import os from 'node:os'
@@ -18,7 +18,7 @@ import { metadata } from '#broker/wire/generated/metadata'
 
 const READY_MS = scaledMs(10_000)
 
-/** All started threads. A test can terminate a thread without the supervisor. */
+/** All started threads. A test can terminate one directly to simulate a crash. */
 const threads = vi.hoisted((): Worker[] => [])
 vi.mock('#broker/cluster/launch', async (importActual) => {
   const actual = await importActual<typeof launching>()

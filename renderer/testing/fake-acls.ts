@@ -33,7 +33,7 @@ const ACLS: readonly Acl[] = [
   acl('*', 'WRITE', 'clicks'),
 ]
 
-/** Returns the same ACL for every permission check, because the authorizer runs only in the back end. */
+/** Every permission check gets the same fixed answer, because the real authorizer runs only in the back end. */
 export function fakeAcls({ cluster, simulateRequest }: FakeContext): AppClient['acls'] {
   return {
     list: async (_, options) => {

@@ -14,7 +14,7 @@ const retention = {
   value: '259200000',
 } satisfies ClusterChange
 
-/** The plan starts with a valid change of each type and an invalid change. */
+/** Initially, one valid change of each type and one invalid change are staged. */
 export function fakeChanges({ cluster, simulateRequest }: FakeContext): AppClient['changes'] {
   let plan: ClusterChange[] = cluster.topics.has(retention.topic)
     ? [

@@ -1,6 +1,6 @@
 /**
- * An `AppClient` with a cluster in memory and without a host, for previews and tests. The folder `testing` is not
- * part of the build.
+ * An `AppClient` for previews and tests. It simulates a cluster in memory and needs no back end. The folder `testing`
+ * is not part of the build.
  */
 
 import type { AppClient } from '#contract'

@@ -4,7 +4,7 @@ import { nowMs } from '../lib/now.ts'
 import type { FakeContext } from './fake-context.ts'
 import { detailOf, groupOf } from './fake-groups.ts'
 
-/** The period of the hour in which the group was empty. */
+/** When the group was empty, as fractions of the displayed time range. */
 const EMPTY = { from: 0.85, to: 0.92 } as const
 
 const HOUR_MS = 3_600_000

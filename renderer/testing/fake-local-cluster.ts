@@ -176,7 +176,7 @@ interface NodeChange {
   readonly to: 'running' | 'stopped'
 }
 
-/** Changes the state of nodes to `to`. If `through` is not null, the nodes have this state first. */
+/** Changes the state of nodes to `to`. If `through` is not null, the nodes pass through that state first. */
 async function changeNodeStates(
   { cluster, notifier }: FakeContext,
   ids: readonly number[],

@@ -18,7 +18,7 @@ type Row = readonly [
   latestId: number,
 ]
 
-/** Subjects of all types. A level of null is inherited. */
+/** Subjects of every schema type. A null compatibility level means that the subject inherits the default. */
 const ROWS: readonly Row[] = [
   ['addresses-value', 'AVRO', 3, null, 25],
   ['carts-value', 'JSON', 4, 'NONE', 47],

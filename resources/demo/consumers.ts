@@ -5,7 +5,7 @@ import { delay } from '#broker/base/clock'
 /** Interval of offset commits. */
 const COMMIT_INTERVAL_MS = 2_000
 
-/** The slow group first reads at this rate. Then it reads at full speed until the next phase. */
+/** The slow group alternates between this rate, which builds up lag, and full speed. */
 const SLOW_RECORDS_PER_SEC = 90
 const SLOW_PHASE_MS = 90_000
 const CATCH_UP_PHASE_MS = 15_000

@@ -18,7 +18,7 @@ const RATES = { clicks: 250, purchases: 5, customers: 0.5 } as const
 const TICK_MS = 100
 const TICKS_PER_SECOND = 1_000 / TICK_MS
 
-/** Every start generates the same data, except the order ids, which continue. */
+/** Every start generates the same data, except that order ids keep increasing. */
 const SEED = 20_26
 
 /** A record that is not acknowledged within this time counts as delayed. */
@@ -67,7 +67,7 @@ export interface Demo {
   stop(): Promise<void>
 }
 
-/** Replication factor if there are enough brokers. The demo then continues when a broker fails. */
+/** Replication factor if there are enough brokers. Replicas let the demo survive a broker failure. */
 const MAX_REPLICATION_FACTOR = 3
 
 /** Starts the demo. If the cluster is not available, the demo retries until `stop()`. */
@@ -130,7 +130,7 @@ interface DemoStatus {
   error: string | null
   delayedCount: number
   lostCount: number
-  /** The records that are not acknowledged. */
+  /** The send time of each unacknowledged record. */
   readonly pendingSinceMs: Map<ShopRecord, number>
 }
 
@@ -189,7 +189,7 @@ async function createTopics(client: KafkaClient, signal: AbortSignal): Promise<v
   }
 }
 
-/** If a record is not acknowledged within this time, the demo starts again. This happens if a topic was deleted. */
+/** If a record is not acknowledged within this time, the demo restarts. This happens if a topic was deleted. */
 const DELIVERY_TIMEOUT_MS = 10_000
 
 async function produceShop(

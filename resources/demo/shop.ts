@@ -109,7 +109,10 @@ export class Shop {
     })
   }
 
-  /** Returns an order, its payment and, if it was approved, its shipment. One in forty orders also has a dead letter. */
+  /**
+   * Returns an order, its payment and, if the payment was approved, its shipment. One in forty orders also has a dead
+   * letter.
+   */
   purchase(nowMs: number): ShopRecord[] {
     const orderId = this.#orderId++
     const customer = customerId(this.#random.below(CUSTOMER_COUNT))

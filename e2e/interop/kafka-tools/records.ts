@@ -108,7 +108,7 @@ export const recordTools: readonly Program[] = [
     'reads segments, indexes, __consumer_offsets and the metadata log',
     async (run, tool) => {
       await createTopicWithValues(run, { topic: 'orders', values: numbers(1_000) })
-      // The first index entry needs a certain number of bytes, so write more records.
+      // The index gets its first entry only after index.interval.bytes, so write more records.
       await sendValues(run, { topic: 'orders', values: numbers(1_000) })
       await tool(
         'kafka-console-consumer',

@@ -38,9 +38,9 @@ export type ToolName = keyof typeof CLASSES
 /**
  * Maximum time for all commands of one tool. Each command starts a Java process, which takes seconds on a busy machine.
  */
-const LIMIT_MS = 300_000
+const TOOL_TIMEOUT_MS = 300_000
 
-/** Runs a tool. `text` contains the arguments, separated by spaces. More arguments can be in `options`. */
+/** Runs a tool. `text` contains the arguments, separated by spaces. `options` can add more arguments. */
 export type RunTool = (name: ToolName, text: string, options?: Partial<Command>) => Promise<string>
 
 /** Creates the test program of a tool. */
@@ -50,7 +50,7 @@ export function toolProgram(
   check: (run: Run, tool: RunTool) => Promise<void>,
 ): Program {
   const run = (context: Run) => check(context, (...args) => runTool(context, ...args))
-  return { name, toolchain: 'java', package: 'kafka', checks, limitMs: LIMIT_MS, run }
+  return { name, toolchain: 'java', package: 'kafka', checks, limitMs: TOOL_TIMEOUT_MS, run }
 }
 
 /** The command of a tool, with the address of the cluster. */

@@ -10,9 +10,9 @@ import { expectEqual } from '../checks.ts'
 
 const TOPIC = 'throttled'
 const CLIENT_ID = 'reconnecting'
-/** The size of a record, and the quota per second. */
+/** The size of each record. The quota allows one such record per second. */
 const SIZE_BYTES = 100_000
-/** The window of a quota allows about 10 records. */
+/** Well above the burst of about 10 records that the quota window allows. */
 const REQUEST_COUNT = 30
 const OPTIONS = { version: 12, timeoutMs: PATIENCE_MS }
 
@@ -28,7 +28,7 @@ export async function checkThrottling(name: string, bootstrap: string): Promise<
     const entity = [{ entityType: 'client-id', entityName: CLIENT_ID }] as const
     for (const key of ['producer_byte_rate', 'consumer_byte_rate'])
       await client.admin.alterQuota({ entity, key, value: SIZE_BYTES })
-    // The broker knows the quotas when it knows the topic.
+    // The topic is created after the quotas, so a broker that has the topic has also applied the quotas.
     await client.admin.createTopics([{ name: TOPIC, partitionCount: 1, replicationFactor: 1 }])
     await client.producer().send({ topic: TOPIC, ...record })
     const topicData = [

@@ -1,6 +1,6 @@
 /**
- * Calls each API on Loupe and on Apache Kafka three times: without ACLs, with the first ACL, and with all required
- * ACLs. Compares every response field.
+ * Calls each API on Loupe and on Apache Kafka three times: without ACLs, with only the first of the required ACLs, and
+ * with all of them. Compares every response field.
  */
 import { setTimeout as sleep } from 'node:timers/promises'
 import { KafkaClient, runtimeWith, type SaslLogin, systemRuntime } from '#broker'
@@ -100,7 +100,7 @@ const loginsWith = (password: string) => ({
   'unknown mechanism': [handshake('UNKNOWN')],
 })
 
-/** While a coordinator loads, or a transaction ends, Kafka asks the client to repeat the request. */
+/** While a coordinator loads, or a transaction ends, Kafka returns these retriable errors. */
 const TEMPORARY_ERRORS: ReadonlySet<string> = new Set(
   (
     [
@@ -216,7 +216,7 @@ function callOf(row: Request, connection: ClientConnection, topicId: string) {
   const version = row.version ?? handler?.versions.max ?? -1
   return {
     name: `${handler?.api.name} v${version}`,
-    // Each row's request matches its API.
+    // The casts are safe, because each row pairs an API with a request of that API.
     send: () =>
       connection
         .send(handler?.api as never, row.request(topicId) as never, {
@@ -238,12 +238,15 @@ async function finalFieldsOf(send: () => Promise<unknown>, name: string) {
   }
 }
 
-/** Items of lists are identified by their names, because the protocol does not define their order. */
+/**
+ * Flattens a response. List items are keyed by name instead of position, because the protocol does not define their
+ * order.
+ */
 function fieldsOf(value: unknown, name: string): readonly (readonly [string, string])[] {
   if (typeof value !== 'object' || value === null) return [[name, String(value)]]
   if (Buffer.isBuffer(value)) return [[name, value.toString('hex')]]
   if (Array.isArray(value) && value.length === 0) return [[name, 'empty']]
-  // Only Kafka can offer Kerberos.
+  // Ignore GSSAPI in the list of mechanisms, because Loupe's brokers do not support Kerberos.
   if (Array.isArray(value) && typeof value[0] === 'string')
     return [
       [
