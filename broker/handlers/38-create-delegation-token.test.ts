@@ -48,7 +48,7 @@ describe('delegation tokens', () => {
     (await cluster.call(describeDelegationToken, { owners: null }, { version: 3, user })).tokens
 
   /** Authenticates with a token and returns the connection. */
-  async function loginWithToken(tokenId: string, hmac: Buffer): Promise<ClientConnection> {
+  async function scramUserForToken(tokenId: string, hmac: Buffer): Promise<ClientConnection> {
     const connection = await ClientConnection.open(
       { clock: systemClock, network: cluster.network },
       { host: '127.0.0.1', port: cluster.portOf(1), clientId: 'token', connectTimeoutMs: PATIENCE_MS },
@@ -82,7 +82,7 @@ describe('delegation tokens', () => {
     })
     await cluster.until(async () => (await tokensOf('alice')).length === 1)
     expect(await tokensOf('bob')).toMatchObject([{ principalName: 'alice', tokenId: token.tokenId }])
-    const connection = await loginWithToken(token.tokenId, token.hmac)
+    const connection = await scramUserForToken(token.tokenId, token.hmac)
     const request = { renewers: [], maxLifetimeMs: -1 }
     const denied = await connection.send(createDelegationToken, request, {
       version: 2,

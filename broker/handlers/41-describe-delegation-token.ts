@@ -1,4 +1,4 @@
-import { principalOf, tokenHmac } from '../security/delegation-tokens.ts'
+import { parsePrincipal, tokenHmac } from '../security/delegation-tokens.ts'
 import type { DelegationTokenRecord } from '../wire/generated/delegation-token-record.ts'
 import { describeDelegationToken } from '../wire/generated/describe-delegation-token.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
@@ -43,9 +43,9 @@ function isVisible(
 }
 
 function describe(token: DelegationTokenRecord, secretKey: string) {
-  const requester = principalOf(token.requester)
+  const requester = parsePrincipal(token.requester)
   return {
-    ...principalOf(token.owner),
+    ...parsePrincipal(token.owner),
     tokenRequesterPrincipalType: requester.principalType,
     tokenRequesterPrincipalName: requester.principalName,
     issueTimestamp: token.issueTimestamp,
@@ -53,6 +53,6 @@ function describe(token: DelegationTokenRecord, secretKey: string) {
     maxTimestamp: token.maxTimestamp,
     tokenId: token.tokenId,
     hmac: tokenHmac(token.tokenId, secretKey),
-    renewers: token.renewers.map(principalOf),
+    renewers: token.renewers.map(parsePrincipal),
   }
 }

@@ -1,12 +1,15 @@
 /**
  * The distribution of a value. Kafka keeps a random sample of 1,028 values. Loupe counts values in logarithmic
- * buckets, because this is faster. A percentile differs from the exact one by at most 3.2 %.
+ * buckets, because this is faster. The relative error of a percentile is at most 3.2 %.
  */
 import type { Clock } from '../base/clock.ts'
 import { SECOND_MS } from '../base/units.ts'
 import { Meter } from './meter.ts'
 
-/** A bucket is the exponent and the first four fraction bits of a 32-bit float. Buckets cover 2^-10 to 2^32. */
+/**
+ * The bucket index is taken from the exponent and the top four mantissa bits of the value as a 32-bit float. Buckets
+ * cover 2^-10 to 2^32.
+ */
 const SHIFT = 19
 const FIRST_BUCKET = (127 - 10) * 16
 const BUCKET_COUNT = 42 * 16
@@ -22,7 +25,7 @@ const PERCENTILES = ['50', '75', '95', '98', '99', '999'].map((digits) => ({
   share: Number(`0.${digits}`),
 }))
 
-/** Count, minimum, maximum and mean include all values since the start. */
+/** A histogram with decaying percentiles. Count, minimum, maximum and mean cover all recorded values. */
 export class Histogram {
   readonly #weights = new Float64Array(BUCKET_COUNT)
   #count = 0
@@ -32,7 +35,7 @@ export class Histogram {
   #max = 0
   #decayedAtMs = 0
 
-  /** Records `value` (at least 0) `weight` times. `nowMs` is a monotonic time. */
+  /** Records a non-negative value as if it had occurred `weight` times. `nowMs` is a monotonic time. */
   record(value: number, nowMs: number, weight = 1): void {
     if (nowMs - this.#decayedAtMs >= DECAY_INTERVAL_MS) this.#decay(nowMs)
     const bucket = bucketOf(value)

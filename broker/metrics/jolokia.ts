@@ -23,9 +23,9 @@ interface Context {
   readonly nowMs: number
 }
 
-/** Converts the path of a GET request, for example `read/java.lang:type=Memory/HeapMemoryUsage/used`. */
-export function jolokiaRequestOf(path: string): object {
-  const [type = 'version', ...segments] = segmentsOf(path)
+/** Parses a GET path such as `read/java.lang:type=Memory/HeapMemoryUsage/used` into a Jolokia request. */
+export function parseJolokiaPath(path: string): object {
+  const [type = 'version', ...segments] = splitPath(path)
   if (type === 'list') return { type, path: path.slice('list/'.length) }
   const [mbean, attribute, ...inner] = segments
   return {
@@ -45,7 +45,7 @@ export async function respondToJolokia(request: unknown, context: Context): Prom
     : text('attribute')
   const parsed = { type: text('type')?.toLowerCase(), mbean: text('mbean'), attribute, path: text('path') }
   try {
-    const value = segmentsOf(parsed.path ?? '').reduce(partOf, await run(parsed, context))
+    const value = splitPath(parsed.path ?? '').reduce(getProperty, await run(parsed, context))
     return { request: parsed, value, timestamp: Math.floor(context.nowMs / 1_000), status: 200 }
   } catch (error) {
     if (!(error instanceof JolokiaError)) throw error
@@ -86,7 +86,7 @@ async function read(request: Request, { registry, signal }: Context): Promise<un
   if (first === undefined) throw new JolokiaError('noMBean', `No MBean matches ${name}.`)
   if (/(?<!\\)[*?]/.test(name))
     return Object.fromEntries([...found].filter(([, values]) => Object.keys(values).length > 0))
-  const values = [...requestedAttributes].map((key) => partOf(first, key))
+  const values = [...requestedAttributes].map((key) => getProperty(first, key))
   return typeof attribute === 'string' ? values[0] : first
 }
 
@@ -119,12 +119,12 @@ function patternOf({ mbean = '' }: Request): NamePattern {
   return pattern
 }
 
-function partOf(value: unknown, key: string): unknown {
+function getProperty(value: unknown, key: string): unknown {
   if (typeof value === 'object' && value !== null && Object.hasOwn(value, key)) return Reflect.get(value, key)
   throw new JolokiaError('noAttribute', `${key} does not exist.`)
 }
 
 /** In a path, `!` escapes the next character. */
-function segmentsOf(path: string): string[] {
+function splitPath(path: string): string[] {
   return (path.match(/(?:!.|[^/!])+/g) ?? []).map((segment) => segment.replace(/!(.)/g, '$1'))
 }

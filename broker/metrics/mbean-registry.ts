@@ -22,7 +22,7 @@ export interface MBean extends ObjectName {
   readonly read: () => Attributes
 }
 
-/** MBeans whose names start with the same properties. */
+/** A group of MBeans that share a name prefix, such as one MBean per topic. */
 interface Family {
   readonly name: ObjectName
   readonly mbeans: () => Iterable<MBean>
@@ -31,8 +31,8 @@ interface Family {
 /** Matches all MBeans. */
 export const ALL_MBEANS: NamePattern = { domain: '*', properties: {}, isOpen: true }
 
-/** A read yields to the event loop after this many MBeans, so that the node can serve requests. */
-const MBEANS_PER_SLICE = 250
+/** `visit` yields to the event loop after this many MBeans, so that the node can serve requests. */
+const MBEANS_PER_YIELD = 250
 
 /** Lists and reads MBeans. */
 export class MBeanRegistry {
@@ -81,7 +81,7 @@ export class MBeanRegistry {
       if (!mayMatch(pattern, family.name)) continue
       for (const mbean of family.mbeans()) {
         if (matchesName(pattern, mbean)) visit(mbean)
-        if (++this.#visitedCount % MBEANS_PER_SLICE === 0) await delay(this.#clock, 0, signal)
+        if (++this.#visitedCount % MBEANS_PER_YIELD === 0) await delay(this.#clock, 0, signal)
       }
     }
   }

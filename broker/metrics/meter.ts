@@ -21,7 +21,7 @@ export class Meter {
     this.#nextTickMs = this.#startMs + TICK_S * SECOND_MS
   }
 
-  /** Pass `nowMs` if you have it: reading the clock is the slowest part. */
+  /** Counts events. Pass `nowMs` if you already know it, because reading the clock costs more than counting. */
   mark(count = 1, nowMs = this.#clock.monotonicMs()): void {
     if (nowMs >= this.#nextTickMs) this.#tick(nowMs)
     this.count += count
@@ -50,10 +50,10 @@ export class Meter {
 
   #tick(nowMs: number): void {
     const idleTicks = Math.floor((nowMs - this.#nextTickMs) / (TICK_S * SECOND_MS))
-    const latest = (this.count - this.#countAtTick) / TICK_S
+    const instantRate = (this.count - this.#countAtTick) / TICK_S
     this.#rates = WINDOWS_S.map((windowS, index) => {
       const decay = Math.exp(-TICK_S / windowS)
-      return ((this.#rates[index] ?? latest) * decay + latest * (1 - decay)) * decay ** idleTicks
+      return ((this.#rates[index] ?? instantRate) * decay + instantRate * (1 - decay)) * decay ** idleTicks
     })
     this.#countAtTick = this.count
     this.#nextTickMs += (idleTicks + 1) * TICK_S * SECOND_MS

@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import { ManualClock } from '../base/clock.ts'
 import { Histogram } from './histogram.ts'
-import { jolokiaRequestOf, respondToJolokia } from './jolokia.ts'
+import { parseJolokiaPath, respondToJolokia } from './jolokia.ts'
 import { MBeanRegistry } from './mbean-registry.ts'
 import { Meter } from './meter.ts'
 import { formatObjectName, parseObjectName } from './object-name.ts'
@@ -65,9 +65,9 @@ describe('a histogram', () => {
   })
 })
 
-describe('the selection of timed requests', () => {
+describe('request sampling', () => {
   /** Every fifth request takes 100 ms, and the others take 1 ms. */
-  function load(ratesPerSecond: readonly number[]) {
+  function simulateLoad(ratesPerSecond: readonly number[]) {
     const api = new ApiMetrics(new ManualClock(), 'Produce')
     const histogram = new Histogram()
     const timedCounts = ratesPerSecond.map((rate) => {
@@ -86,7 +86,7 @@ describe('the selection of timed requests', () => {
   }
 
   it('times all requests at a low rate, even after a high rate', () => {
-    expect(load([25, 25, 1_000, 10, 10]).timedCounts).toEqual([
+    expect(simulateLoad([25, 25, 1_000, 10, 10]).timedCounts).toEqual([
       25,
       25,
       expect.any(Number),
@@ -96,22 +96,22 @@ describe('the selection of timed requests', () => {
   })
 
   it('samples a sudden burst of requests', () => {
-    const { timedCounts, histogram } = load([10_000])
+    const { timedCounts, histogram } = simulateLoad([10_000])
     expect(timedCounts[0]).toBeLessThan(400)
     expect(Number(histogram.attributes()['Count']) / 10_000).toBeCloseTo(1, 1)
   })
 
   it('samples requests at a high rate, without bias when the load is periodic', () => {
-    const { timedCounts, histogram } = load(Array.from({ length: 20 }, () => 500))
+    const { timedCounts, histogram } = simulateLoad(Array.from({ length: 20 }, () => 500))
     expect(Math.max(...timedCounts.slice(1))).toBeLessThan(30)
     expect(histogram.mean / 20.8).toBeCloseTo(1, 1)
     expect(Number(histogram.attributes()['Count']) / 10_000).toBeCloseTo(1, 1)
   })
 })
 
-describe('the formats', () => {
+describe('the Jolokia and Prometheus formats', () => {
   const get = (path: string) =>
-    respondToJolokia(jolokiaRequestOf(path), { registry: exampleRegistry(), signal, nowMs: 0 })
+    respondToJolokia(parseJolokiaPath(path), { registry: exampleRegistry(), signal, nowMs: 0 })
 
   it('quotes special characters in a name', () => {
     const name = { domain: 'd', properties: { id: 'a,b="c"*\\\n' } }

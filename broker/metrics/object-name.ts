@@ -9,15 +9,15 @@ export interface ObjectName {
   readonly properties: Properties
 }
 
-/** The domain and the values may contain `*` and `?`. */
+/** An ObjectName pattern. The domain and the values can contain the wildcards `*` and `?`. */
 export interface NamePattern extends ObjectName {
-  /** True if the pattern has the property `*`, which matches all other properties. */
+  /** True if the property list contains `*`, so that names with additional properties match too. */
   readonly isOpen: boolean
 }
 
 const MAX_NAME_CHARS = 2_000
 
-/** Returns null for an invalid name. Unquotes values. */
+/** Parses a name or pattern and unquotes its values. Returns null if the text is invalid. */
 export function parseObjectName(text: string): NamePattern | null {
   const colon = text.indexOf(':')
   if (colon < 0 || text.length > MAX_NAME_CHARS) return null
@@ -53,7 +53,7 @@ export function formatObjectName({ domain, properties }: ObjectName): string {
   return `${domain}:${pairs.join(',')}`
 }
 
-/** Returns true if the name matches, or if it could match with more properties. */
+/** Returns true if the pattern matches the name, or could match after more properties are appended to the name. */
 export function mayMatch(pattern: NamePattern, { domain, properties }: ObjectName): boolean {
   if (!matchesGlob(pattern.domain, domain)) return false
   for (const key in properties) {
@@ -71,7 +71,7 @@ export function matchesName(pattern: NamePattern, name: ObjectName): boolean {
   )
 }
 
-/** Uses no regular expression, because a pattern with many stars would take exponential time. */
+/** Avoids a regular expression, which would backtrack exponentially on a pattern with many `*` wildcards. */
 function matchesGlob(glob: string, text: string): boolean {
   if (glob === text || glob === '*') return true
   let globIndex = 0

@@ -14,7 +14,10 @@ export interface PrometheusSample extends PrometheusSeries {
   readonly value: number
 }
 
-/** Returns null if jmx_exporter omits the attribute. A field of composite data is written as `HeapMemoryUsage.used`. */
+/**
+ * Maps an MBean attribute to its Prometheus series, or to null if jmx_exporter omits it. For a field of composite data,
+ * pass an attribute such as `HeapMemoryUsage.used`.
+ */
 export function prometheusSeriesOf(
   { domain, properties }: ObjectName,
   attribute: string,
@@ -61,7 +64,7 @@ export function flatAttributes(attributes: object): [string, unknown][] {
   )
 }
 
-/** Converts all samples of a node, and groups the results by the name of the sample. */
+/** Calls `convert` with each sample of a node, and groups the results by metric name. */
 export async function collectSamples<T>(
   registry: MBeanRegistry,
   signal: AbortSignal,

@@ -1,7 +1,7 @@
 /**
  * The rate, errors and latency of requests by API, as in Kafka's `RequestMetrics`. Counts are exact. Kafka times every
- * request and keeps a sample of the times. Loupe times only the sampled requests, because reading the clock is the main
- * cost.
+ * request and keeps a sample of the times. Loupe samples first and times only the sampled requests, because reading the
+ * clock is the main cost.
  */
 import type { Clock } from '../base/clock.ts'
 import { Histogram } from './histogram.ts'
@@ -11,23 +11,29 @@ import { Meter } from './meter.ts'
 /** Approximate maximum number of timed requests per second for each API. */
 const TIMED_PER_SECOND = 25
 
-/** A sudden burst halves the sampling ratio each time that this many requests were timed, until the next tick. */
+/**
+ * Limits the cost of bursts: between two ticks, the sampling ratio is halved whenever this many more requests have been
+ * timed.
+ */
 const BURST_TIMED_REQUESTS = 2 * TIMED_PER_SECOND
 
-/** Stepping through this range by the golden ratio samples requests evenly, even if the load is periodic. */
+/**
+ * Each request advances a counter by SELECTION_STEP modulo SELECTION_RANGE, and is sampled if the counter is below a
+ * limit. The range divided by the step is the golden ratio, so the samples are evenly spread even under periodic load.
+ */
 const SELECTION_RANGE = 1 << 24
 const SELECTION_STEP = 10_368_889
 
 /** A timed request. Times are monotonic milliseconds. */
 export interface RequestTimes {
-  /** The number of requests that this one represents. */
+  /** The number of requests that this sample represents: the inverse of the sampling ratio. */
   readonly weight: number
   readonly sizeBytes: number
   readonly temporaryBytes: number
   /** When the last byte of the request arrived. */
   readonly receivedMs: number
   readonly startedMs: number
-  /** When the handler returned. The request may still wait, for example for replicas. */
+  /** When the handler returned. The request might still be waiting in purgatory, for example for replication. */
   readonly handledMs: number
   readonly completedMs: number
   /** When all earlier responses on the connection had been written. */
@@ -45,7 +51,9 @@ const HISTOGRAMS = [
   'ResponseSendTimeMs',
 ] as const
 
-/** The metrics of one API. A typical request only increments counters. `updateMeters` adds them to the meters. */
+/**
+ * The metrics of one API. Most requests only increment plain counters, which `updateMeters` later adds to the meters.
+ */
 export class ApiMetrics {
   /** Number of requests that wait for replicas, records or other members. */
   waitingCount = 0
@@ -54,8 +62,8 @@ export class ApiMetrics {
   #selectionLimit = SELECTION_RANGE
   #timedSinceTick = 0
   #lastVersion = 0
-  #countInMeters = 0
-  #newSuccessCount = 0
+  #countAtMeterUpdate = 0
+  #pendingSuccessCount = 0
   readonly versions = new Map<number, Meter>()
   readonly errors = new Map<number, Meter>()
   readonly histograms
@@ -93,16 +101,16 @@ export class ApiMetrics {
   }
 
   countError(code = 0): void {
-    if (code === 0) this.#newSuccessCount += 1
+    if (code === 0) this.#pendingSuccessCount += 1
     else this.#add(this.errors, code, 1)
   }
 
-  /** Call it before you read the meters. */
+  /** Adds the pending counts to the meters. Call it before you read them. */
   updateMeters(): void {
-    this.#add(this.versions, this.#lastVersion, this.completedCount - this.#countInMeters)
-    this.#add(this.errors, 0, this.#newSuccessCount)
-    this.#countInMeters = this.completedCount
-    this.#newSuccessCount = 0
+    this.#add(this.versions, this.#lastVersion, this.completedCount - this.#countAtMeterUpdate)
+    this.#add(this.errors, 0, this.#pendingSuccessCount)
+    this.#countAtMeterUpdate = this.completedCount
+    this.#pendingSuccessCount = 0
   }
 
   /** Records a request whose response was sent at `nowMs`. */
@@ -148,7 +156,7 @@ export class RequestMetrics {
     this.clock = clock
   }
 
-  /** `name` is the name of an API, `FetchConsumer` or `FetchFollower`. */
+  /** Returns the metrics for an API name, or for one of the labels `FetchConsumer` and `FetchFollower`. */
   of(name: string): ApiMetrics {
     const existingMetrics = this.#apis.get(name)
     if (existingMetrics !== undefined) return existingMetrics
@@ -157,7 +165,7 @@ export class RequestMetrics {
     return api
   }
 
-  /** Like `of`, but faster. */
+  /** Like `of`, but uses the API key as an array index, which is faster. */
   ofApi(api: { readonly key: number; readonly name: string }): ApiMetrics {
     return (this.#byKey[api.key] ??= this.of(api.name))
   }

@@ -36,7 +36,10 @@ class TopicMeter {
     this.total = new Meter(clock)
   }
 
-  /** `topic` must exist, so that clients cannot create arbitrary meters. With null, only the total is updated. */
+  /**
+   * Pass only existing topics, so that clients cannot create arbitrary meters. If `topic` is null, updates only the
+   * total.
+   */
   mark(topic: string | null, count = 1): void {
     this.total.count += count
     if (topic === null) return
@@ -52,7 +55,9 @@ class TopicMeter {
 /** All traffic meters of a broker. */
 export class TopicMetrics {
   readonly meters: Readonly<Record<TopicMeterName, TopicMeter>>
-  /** Consecutive appends to one topic are accumulated here, then added to the six meters in one step. */
+  /**
+   * Consecutive appends to one topic are accumulated here, then added to the request, message and byte meters at once.
+   */
   #appendedTopic = ''
   #batchCount = 0
   #recordCount = 0
@@ -84,7 +89,10 @@ export class TopicMetrics {
     this.#sizeBytes = 0
   }
 
-  /** Updates the rates. Call it every second: `mark` runs for each partition of a request, so it does not read the clock. */
+  /**
+   * Updates the rates. Call it every second. `mark` does not update them, because reading the clock for each partition
+   * of a request would be too slow.
+   */
   tick(nowMs: number): void {
     this.#updateMeters()
     for (const { total, topics } of Object.values(this.meters)) {

@@ -14,12 +14,12 @@ import type { BrokerSecuritySettings } from '../config/security-settings.ts'
 import { NO_SECURITY, type SessionSecurity } from '../handlers/session.ts'
 import type { ClusterImage } from '../metadata/cluster-image.ts'
 import { AccessControl, type Audit } from '../security/access-control.ts'
-import { loginWithToken } from '../security/delegation-tokens.ts'
+import { scramUserForToken } from '../security/delegation-tokens.ts'
 import { parsePrincipalMapping } from '../security/principal-mapping.ts'
 import type { SaslMechanism, SaslMechanisms } from '../security/sasl/mechanism.ts'
 import { oauthBearerMechanism } from '../security/sasl/oauthbearer.ts'
 import { plainMechanism } from '../security/sasl/plain.ts'
-import { type FindScramLogin, SCRAM_MECHANISMS, scramMechanism } from '../security/sasl/scram.ts'
+import { type FindScramUser, SCRAM_MECHANISMS, scramMechanism } from '../security/sasl/scram.ts'
 import { KafkaError } from '../wire/kafka-error.ts'
 import { readTlsIdentity, tokenKeysFrom } from './security-files.ts'
 
@@ -135,11 +135,11 @@ function mechanismsOf(
 }
 
 /** Finds credentials in the metadata image. */
-function scramLogins({ security }: ClusterImage, secretKey: string | null, clock: Clock): FindScramLogin {
+function scramLogins({ security }: ClusterImage, secretKey: string | null, clock: Clock): FindScramUser {
   return async (name, { username, isToken }) => {
     if (isToken) {
       if (secretKey === null) return null
-      return loginWithToken(security.tokens.get(username), {
+      return scramUserForToken(security.tokens.get(username), {
         mechanism: name,
         secretKey,
         nowMs: clock.nowMs(),

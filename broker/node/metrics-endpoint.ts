@@ -7,7 +7,7 @@ import { HttpError } from '../http/http-error.ts'
 import { jsonReply } from '../http/http-reply.ts'
 import type { HttpRoute } from '../http/http-routes.ts'
 import { type HttpServer, isSameSecret, openHttpServer } from '../http/http-server.ts'
-import { jolokiaRequestOf, respondToJolokia } from '../metrics/jolokia.ts'
+import { parseJolokiaPath, respondToJolokia } from '../metrics/jolokia.ts'
 import type { MBeanRegistry } from '../metrics/mbean-registry.ts'
 import type { Properties } from '../metrics/object-name.ts'
 import { otlpRequest } from '../metrics/otlp.ts'
@@ -60,7 +60,7 @@ export function openMetricsEndpoint(
       method: 'GET',
       path: '/jolokia/*',
       handle: async (request) =>
-        jsonReply(await respond(jolokiaRequestOf(request.param('*')), request.signal)),
+        jsonReply(await respond(parseJolokiaPath(request.param('*')), request.signal)),
     },
     {
       method: 'POST',

@@ -28,7 +28,7 @@ describe('matchesFilter', () => {
     ['another host', { hostFilter: '10.0.0.1' }, false],
     ['another principal', { principalFilter: 'User:bob' }, false],
     ['the literal name', { resourceNameFilter: 'orders', patternTypeFilter: 3 }, true],
-    ['the prefix of this name', { resourceNameFilter: 'orders', patternTypeFilter: 4 }, false],
+    ['a PREFIXED pattern with the same name', { resourceNameFilter: 'orders', patternTypeFilter: 4 }, false],
     ['everything that applies to the resource', { resourceNameFilter: 'orders', patternTypeFilter: 2 }, true],
     ['everything that applies to another resource', { resourceNameFilter: 'x', patternTypeFilter: 2 }, false],
   ] as const)('matches ACLs against a filter for %s', (_title, fields, expected) => {

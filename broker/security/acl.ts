@@ -20,7 +20,7 @@ export const OPERATION = {
 /** The name of an operation. */
 export type Operation = keyof typeof OPERATION
 
-/** The operation of an ACL that applies to all operations. */
+/** The id of the ACL operation ALL, which matches every operation. */
 export const ALL_OPERATIONS = 2
 
 const MAX_OPERATION = Math.max(...Object.values(OPERATION))
@@ -41,7 +41,7 @@ export type ResourceType = keyof typeof RESOURCE
 /** The name of the only resource of type CLUSTER. */
 export const CLUSTER_NAME = 'kafka-cluster'
 
-/** A name or host that matches all names or hosts. */
+/** The wildcard for the resource name or host of an ACL. */
 export const WILDCARD = '*'
 
 /** How the resource name of an ACL is compared. MATCH exists only in filters. */
@@ -56,7 +56,7 @@ const ANY = 1
 /** An ACL without its id. */
 export type Acl = Omit<AccessControlEntryRecord, 'id'>
 
-/** Selects ACLs. Null matches every name, principal or host. */
+/** Selects ACLs. A name, principal or host filter that is null matches every value. */
 export interface AclFilter {
   readonly resourceTypeFilter: number
   readonly resourceNameFilter: string | null

@@ -62,7 +62,7 @@ describe('Authorizer', () => {
     },
   )
 
-  it('allows DESCRIBE_CONFIGS with an ACL for ALTER_CONFIGS, but not DESCRIBE', () => {
+  it('derives DESCRIBE_CONFIGS, but not DESCRIBE, from an ACL for ALTER_CONFIGS', () => {
     const acls = [acl({ operation: 'ALTER_CONFIGS' })]
     expect(isAllowed(acls, 'DESCRIBE_CONFIGS')).toBe(true)
     expect(isAllowed(acls, 'DESCRIBE')).toBe(false)
@@ -100,7 +100,7 @@ describe('Authorizer', () => {
 
   it.each([
     ['an ACL', [acl({ operation: 'WRITE' })], true],
-    ['only an implied operation', [acl({ operation: 'READ' })], false],
+    ['only an ACL for another operation', [acl({ operation: 'READ' })], false],
     [
       'a DENY for all topics',
       [acl({ operation: 'WRITE' }), acl({ ...DENY, operation: 'ALL', resourceName: '*' })],
@@ -112,7 +112,7 @@ describe('Authorizer', () => {
       false,
     ],
     [
-      'a DENY for a part of a prefix',
+      'a DENY for one topic under an allowed prefix',
       [acl({ ...PREFIXED, operation: 'WRITE' }), acl({ ...DENY, operation: 'WRITE' })],
       true,
     ],

@@ -20,9 +20,9 @@ const ALL_USERS = 'User:*'
 
 /** The configs of the authorizer. */
 export interface AuthorizerSettings {
-  /** Principals such as `User:admin` that bypass ACLs. super.users */
+  /** Principals such as `User:admin` that bypass ACLs (super.users). */
   readonly superUsers: ReadonlySet<string>
-  /** Whether all users may access resources that have no ACLs. allow.everyone.if.no.acl.found */
+  /** Whether all users may access resources that have no ACLs (allow.everyone.if.no.acl.found). */
   readonly allowsWithoutAcl: boolean
 }
 
@@ -67,12 +67,12 @@ class AclIndex {
     else acls.push(acl)
   }
 
-  /** Returns the ACLs that apply to a resource, in groups. */
+  /** Yields the literal, wildcard and prefixed ACLs that match a resource name, as one list per pattern. */
   *groupsFor(name: string): Generator<readonly Acl[]> {
     const literalAcls = this.literal.get(name)
     if (literalAcls !== undefined) yield literalAcls
-    const all = name === WILDCARD ? undefined : this.literal.get(WILDCARD)
-    if (all !== undefined) yield all
+    const wildcardAcls = name === WILDCARD ? undefined : this.literal.get(WILDCARD)
+    if (wildcardAcls !== undefined) yield wildcardAcls
     for (const length of this.prefixLengths) {
       const matching = length > name.length ? undefined : this.prefixed.get(name.slice(0, length))
       if (matching !== undefined) yield matching
@@ -111,7 +111,7 @@ export class Authorizer {
     for (const acls of this.#byType.get(RESOURCE[resource.type])?.groupsFor(resource.name) ?? []) {
       hasAcls = true
       for (const acl of acls) {
-        if (!appliesTo(acl, requester) || !covers(acl, OPERATION[operation])) continue
+        if (!appliesTo(acl, requester) || !coversOperation(acl, OPERATION[operation])) continue
         if (acl.permissionType === PERMISSION.DENY) return { isAllowed: false, rule: 'acl', acl }
         allowingAcl ??= acl
       }
@@ -122,8 +122,8 @@ export class Authorizer {
   }
 
   /**
-   * Returns true if the requester may perform the operation on at least one possible resource of the type. Source:
-   * Authorizer.authorizeByResourceType.
+   * Returns true if the requester may perform the operation on at least one resource of this type, whether or not that
+   * resource exists. Source: Authorizer.authorizeByResourceType.
    */
   allowsAny(requester: Requester, operation: Operation, type: ResourceType): boolean {
     if (this.#settings.superUsers.has(requester.principal) || this.#settings.allowsWithoutAcl) return true
@@ -152,7 +152,7 @@ function appliesTo(acl: Acl, { principal, host }: Requester): boolean {
   return acl.host === WILDCARD || acl.host === host
 }
 
-function covers(acl: Acl, operation: number): boolean {
+function coversOperation(acl: Acl, operation: number): boolean {
   if (acl.operation === ALL_OPERATIONS || acl.operation === operation) return true
   if (acl.permissionType === PERMISSION.DENY) return false
   if (operation === OPERATION.DESCRIBE) return IMPLIES_DESCRIBE.has(acl.operation)

@@ -1,6 +1,6 @@
 /**
- * Creates certificates for development: a private certificate authority (CA), and certificates that it has signed. Node
- * generates the keys; node-forge writes the certificates and the PKCS #12 files.
+ * Creates certificates for development: a private certificate authority (CA), and certificates that it has signed.
+ * Node.js generates the keys; node-forge writes the certificates and the PKCS #12 files.
  */
 import { generateKeyPairSync, randomBytes } from 'node:crypto'
 import { isIpAddress } from '../base/ip-address.ts'
@@ -33,7 +33,10 @@ export function createAuthority(commonName: string, nowMs: number): Certificate 
   })
 }
 
-/** Creates a certificate for servers and clients. `hosts` contains host names and IP addresses. */
+/**
+ * Creates a certificate that is valid for both server and client authentication. `hosts` contains host names and IP
+ * addresses.
+ */
 export function createCertificate(
   issuer: Certificate,
   {
@@ -58,10 +61,10 @@ export function createCertificate(
 }
 
 /** Returns a PKCS #12 key store with the key and its certificates. Java and browsers can read it. */
-export function toKeyStore(own: Certificate, authority: string, password: string): Buffer {
+export function toKeyStore(identity: Certificate, authority: string, password: string): Buffer {
   const store = forge().pkcs12.toPkcs12Asn1(
-    forge().pki.privateKeyFromPem(own.key),
-    [own.certificate, authority].map((pem) => forge().pki.certificateFromPem(pem)),
+    forge().pki.privateKeyFromPem(identity.key),
+    [identity.certificate, authority].map((pem) => forge().pki.certificateFromPem(pem)),
     password,
     { algorithm: 'aes256', friendlyName: 'loupe' },
   )
@@ -72,7 +75,7 @@ function create(options: {
   readonly commonName: string
   readonly nowMs: number
   readonly endsAtMs: number
-  /** Null for a self-signed certificate. */
+  /** The CA that signs the certificate, or null to self-sign it. */
   readonly issuer: Certificate | null
   readonly extensions: readonly object[]
 }): Certificate {

@@ -4,7 +4,7 @@
  */
 import { createHmac } from 'node:crypto'
 import type { DelegationTokenRecord } from '../wire/generated/delegation-token-record.ts'
-import { createScramCredential, type ScramLogin, type ScramName } from './sasl/scram.ts'
+import { createScramCredential, type ScramName, type StoredScramUser } from './sasl/scram.ts'
 
 /** Returns the HMAC of a token. The client uses it as its password, in base64. */
 export function tokenHmac(tokenId: string, secretKey: string): Buffer {
@@ -12,7 +12,7 @@ export function tokenHmac(tokenId: string, secretKey: string): Buffer {
 }
 
 /** Splits a principal such as `User:alice`. */
-export function principalOf(text: string): {
+export function parsePrincipal(text: string): {
   readonly principalType: string
   readonly principalName: string
 } {
@@ -28,21 +28,21 @@ export function isTokenValid(
   return nowMs <= Math.min(expirationTimestamp, maxTimestamp)
 }
 
-/** Returns the credential and the identity for a login with the token, or null if the token has expired. */
-export async function loginWithToken(
+/** Returns the SCRAM credential and the identity for a token, or null if the token is unknown or has expired. */
+export async function scramUserForToken(
   token: DelegationTokenRecord | undefined,
   {
     mechanism,
     secretKey,
     nowMs,
   }: { readonly mechanism: ScramName; readonly secretKey: string; readonly nowMs: number },
-): Promise<ScramLogin | null> {
+): Promise<StoredScramUser | null> {
   if (token === undefined || !isTokenValid(token, nowMs)) return null
   const password = tokenHmac(token.tokenId, secretKey).toString('base64')
   return {
     credential: await createScramCredential(mechanism, password),
     identity: {
-      username: principalOf(token.owner).principalName,
+      username: parsePrincipal(token.owner).principalName,
       expiresAtMs: Math.min(token.expirationTimestamp, token.maxTimestamp),
       isToken: true,
     },

@@ -4,7 +4,10 @@ import type Forge from 'node-forge'
 /** A value in ASN.1. */
 export type Asn1 = Forge.asn1.Asn1
 
-/** Loads node-forge on first use. Most threads import this folder, but never read or write a key store. */
+/**
+ * Loads node-forge on first use. Most threads import this module but never use a key store, so they avoid the cost of
+ * loading it.
+ */
 export function forge(): typeof Forge {
   return createRequire(import.meta.url)('node-forge')
 }

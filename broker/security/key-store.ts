@@ -17,7 +17,7 @@ const SHA1_BYTES = 20
 /** Maximum number of entries in a JKS file, and of certificates in a chain. */
 const MAX_ENTRIES = 10_000
 
-/** A file that cannot be read, or a wrong password. The message completes a sentence that starts with the file name. */
+/** Thrown for an unreadable file or a wrong password. The caller puts the file name in front of the message. */
 export class KeyStoreError extends Error {
   constructor(message: string, options?: ErrorOptions) {
     super(message, options)
@@ -33,7 +33,11 @@ export interface KeyStoreFile {
 
 /** Returns the certificates of a trust store in PEM format. @throws KeyStoreError. */
 export function readTrustStore(file: KeyStoreFile): string {
-  const certificates = isPem(file) ? pemCertificates(file) : isJks(file) ? jksCertificates(file) : p12(file)
+  const certificates = isPem(file)
+    ? pemCertificates(file)
+    : isJks(file)
+      ? jksCertificates(file)
+      : pkcs12Certificates(file)
   if (certificates.length === 0) throw new KeyStoreError('contains no certificate')
   return certificates.map(({ raw }) => toPem('CERTIFICATE', raw)).join('')
 }
@@ -68,26 +72,30 @@ function pemCertificates({ bytes }: KeyStoreFile): X509Certificate[] {
   const texts = bytes
     .toString('utf8')
     .match(/-----BEGIN (TRUSTED )?CERTIFICATE-----[\s\S]+?-----END (TRUSTED )?CERTIFICATE-----/g)
-  return (texts ?? []).map((text) => certificate(text))
+  return (texts ?? []).map((text) => parseCertificate(text))
 }
 
-function p12({ bytes, password }: KeyStoreFile): X509Certificate[] {
+function pkcs12Certificates({ bytes, password }: KeyStoreFile): X509Certificate[] {
   try {
     const store = forge().pkcs12.pkcs12FromAsn1(forge().asn1.fromDer(bytes.toString('binary')), password)
     const bags = store.safeContents.flatMap(({ safeBags }) => safeBags)
     return bags
       .filter(({ type }) => type === forge().pki.oids['certBag'])
       .map(({ cert, asn1 }) => {
-        // node-forge decodes only certificates with RSA keys. It returns the bytes of the others.
+        // node-forge decodes only certificates with RSA keys. For other certificates, it returns only the ASN.1
+        // structure.
         const source = cert === undefined || cert === null ? asn1 : forge().pki.certificateToAsn1(cert)
-        return certificate(Buffer.from(forge().asn1.toDer(source).getBytes(), 'binary'))
+        return parseCertificate(Buffer.from(forge().asn1.toDer(source).getBytes(), 'binary'))
       })
   } catch (error) {
     if (error instanceof KeyStoreError) throw error
-    const isPassword = error instanceof Error && /password|MAC/i.test(error.message)
-    throw new KeyStoreError(isPassword ? 'needs another password' : 'is not a PEM, PKCS #12 or JKS file', {
-      cause: error,
-    })
+    const isWrongPassword = error instanceof Error && /password|MAC/i.test(error.message)
+    throw new KeyStoreError(
+      isWrongPassword ? 'needs another password' : 'is not a PEM, PKCS #12 or JKS file',
+      {
+        cause: error,
+      },
+    )
   }
 }
 
@@ -133,7 +141,7 @@ class JksReader {
 
   entry(version: number): JksEntry {
     const tag = this.uint32()
-    this.#text()
+    this.#skipString()
     this.skip(8) // the creation time
     if (tag === 2) return { key: null, certificates: [this.#certificate(version)] }
     if (tag !== 1) throw new KeyStoreError('contains an unknown kind of entry')
@@ -156,11 +164,11 @@ class JksReader {
   }
 
   #certificate(version: number): X509Certificate {
-    if (version > 1) this.#text() // the type, which is always X.509
-    return certificate(this.#take(this.uint32()))
+    if (version > 1) this.#skipString() // the type, which is always X.509
+    return parseCertificate(this.#take(this.uint32()))
   }
 
-  #text(): void {
+  #skipString(): void {
     this.skip(this.#take(2).readUInt16BE(0))
   }
 
@@ -197,7 +205,7 @@ function utf16(text: string): Buffer {
   return Buffer.from(text, 'utf16le').swap16()
 }
 
-function certificate(source: string | Buffer): X509Certificate {
+function parseCertificate(source: string | Buffer): X509Certificate {
   try {
     return new X509Certificate(source)
   } catch (error) {

@@ -9,7 +9,10 @@ export type PrincipalMapping = (distinguishedName: string) => string | null
 
 type Rule = (distinguishedName: string) => string | null
 
-/** One rule: `DEFAULT`, or `RULE:pattern/replacement/` with the option L or U. A backslash escapes a slash. */
+/**
+ * One rule: `DEFAULT`, or `RULE:pattern/replacement/` with an optional L (lowercase) or U (uppercase). A backslash
+ * escapes a slash.
+ */
 const RULE = /\s*(?:(DEFAULT)|RULE:((?:\\.|[^\\/])*)\/((?:\\.|[^\\/])*)\/([LU]?))\s*(?:,|$)/y
 
 /** Parses the rules. @throws KafkaError INVALID_CONFIG. */

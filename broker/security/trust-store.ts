@@ -5,7 +5,7 @@
 import { createHmac, randomBytes } from 'node:crypto'
 import { type Asn1, forge } from './forge.ts'
 
-/** Object ids. The last two are from Oracle and RFC 5280. */
+/** ASN.1 object ids. Oracle defines `trustedKeyUsage`, and RFC 5280 defines `anyExtendedKeyUsage`. */
 const OID = {
   data: '1.2.840.113549.1.7.1',
   certificateBag: '1.2.840.113549.1.12.10.1.3',
@@ -27,18 +27,20 @@ const MAC_KEY_ID = 3
 export function toTrustStore(certificate: string, password: string): Buffer {
   const bag = sequence(
     oid(OID.certificateBag),
-    context(
+    contextSpecific(
       sequence(
         oid(OID.x509Certificate),
-        context(octets(der(forge().pki.certificateToAsn1(forge().pki.certificateFromPem(certificate))))),
+        contextSpecific(
+          octets(der(forge().pki.certificateToAsn1(forge().pki.certificateFromPem(certificate)))),
+        ),
       ),
     ),
-    node(forge().asn1.Type.SET, [
-      attribute(OID.friendlyName, node(forge().asn1.Type.BMPSTRING, 'loupe-ca')),
+    asn1Node(forge().asn1.Type.SET, [
+      attribute(OID.friendlyName, asn1Node(forge().asn1.Type.BMPSTRING, 'loupe-ca')),
       attribute(OID.trustedKeyUsage, oid(OID.anyExtendedKeyUsage)),
     ]),
   )
-  const authenticatedSafe = der(sequence(content(der(sequence(bag)))))
+  const authenticatedSafe = der(sequence(contentInfo(der(sequence(bag)))))
   const salt = randomBytes(SALT_BYTES)
   const key = forge().pkcs12.generateKey(
     password,
@@ -51,43 +53,43 @@ export function toTrustStore(certificate: string, password: string): Buffer {
     .update(authenticatedSafe, 'binary')
     .digest('binary')
   const macData = sequence(
-    sequence(sequence(oid(OID.sha1), node(forge().asn1.Type.NULL, '')), octets(mac)),
+    sequence(sequence(oid(OID.sha1), asn1Node(forge().asn1.Type.NULL, '')), octets(mac)),
     octets(salt.toString('binary')),
     integer(MAC_ITERATIONS),
   )
-  return Buffer.from(der(sequence(integer(3), content(authenticatedSafe), macData)), 'binary')
+  return Buffer.from(der(sequence(integer(3), contentInfo(authenticatedSafe), macData)), 'binary')
 }
 
-function node(type: Asn1['type'], value: string | Asn1[]): Asn1 {
+function asn1Node(type: Asn1['type'], value: string | Asn1[]): Asn1 {
   return forge().asn1.create(forge().asn1.Class.UNIVERSAL, type, typeof value !== 'string', value)
 }
 
 function sequence(...children: Asn1[]): Asn1 {
-  return node(forge().asn1.Type.SEQUENCE, children)
+  return asn1Node(forge().asn1.Type.SEQUENCE, children)
 }
 
-function context(child: Asn1): Asn1 {
+function contextSpecific(child: Asn1): Asn1 {
   return forge().asn1.create(forge().asn1.Class.CONTEXT_SPECIFIC, 0, true, [child])
 }
 
 function oid(id: string): Asn1 {
-  return node(forge().asn1.Type.OID, forge().asn1.oidToDer(id).getBytes())
+  return asn1Node(forge().asn1.Type.OID, forge().asn1.oidToDer(id).getBytes())
 }
 
 function octets(bytes: string): Asn1 {
-  return node(forge().asn1.Type.OCTETSTRING, bytes)
+  return asn1Node(forge().asn1.Type.OCTETSTRING, bytes)
 }
 
 function integer(value: number): Asn1 {
-  return node(forge().asn1.Type.INTEGER, forge().asn1.integerToDer(value).getBytes())
+  return asn1Node(forge().asn1.Type.INTEGER, forge().asn1.integerToDer(value).getBytes())
 }
 
 function attribute(id: string, value: Asn1): Asn1 {
-  return sequence(oid(id), node(forge().asn1.Type.SET, [value]))
+  return sequence(oid(id), asn1Node(forge().asn1.Type.SET, [value]))
 }
 
-function content(bytes: string): Asn1 {
-  return sequence(oid(OID.data), context(octets(bytes)))
+function contentInfo(bytes: string): Asn1 {
+  return sequence(oid(OID.data), contextSpecific(octets(bytes)))
 }
 
 /** node-forge represents bytes as strings with one character per byte. */

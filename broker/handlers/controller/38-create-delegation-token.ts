@@ -1,5 +1,5 @@
 import { createToken } from '../../controller/token-commands.ts'
-import { principalOf, tokenHmac } from '../../security/delegation-tokens.ts'
+import { parsePrincipal, tokenHmac } from '../../security/delegation-tokens.ts'
 import { createDelegationToken } from '../../wire/generated/create-delegation-token.ts'
 import { failCreateToken } from '../token-errors.ts'
 import { controllerHandler } from './services.ts'
@@ -14,10 +14,10 @@ export const controllerCreateDelegationTokenHandler = controllerHandler({
     const token = await controller.submit(() =>
       createToken(request, createSettings.newTopicId(), tokenContextOf(context)),
     )
-    const requester = principalOf(token.requester)
+    const requester = parsePrincipal(token.requester)
     return {
       errorCode: 0,
-      ...principalOf(token.owner),
+      ...parsePrincipal(token.owner),
       tokenRequesterPrincipalType: requester.principalType,
       tokenRequesterPrincipalName: requester.principalName,
       issueTimestampMs: token.issueTimestamp,

@@ -16,9 +16,9 @@ import {
 /** The SASL settings of a listener. */
 export interface SaslSettings {
   readonly mechanisms: SaslMechanisms
-  /** Maximum lifetime of a session. 0 if it is not limited. connections.max.reauth.ms */
+  /** Returns the maximum session lifetime (connections.max.reauth.ms), or 0 for no limit. */
   readonly maxReauthMs: (username: string) => number
-  /** Delay before the response to a failed authentication. connection.failed.authentication.delay.ms */
+  /** Delay before the response to a failed authentication (connection.failed.authentication.delay.ms). */
   readonly failureDelayMs: number
   readonly clock: Clock
   readonly logger: Logger
@@ -27,7 +27,7 @@ export interface SaslSettings {
 /** The response to a message from the client. */
 export interface SaslReply {
   readonly authBytes: Buffer
-  /** Milliseconds until the client must authenticate again, or 0. */
+  /** Milliseconds until the client must re-authenticate, or 0 if the session does not expire. */
   readonly sessionLifetimeMs: number
 }
 
@@ -35,15 +35,15 @@ export interface SaslReply {
 export class SaslAuthentication {
   readonly #settings: SaslSettings
   /** IP address of the client. */
-  readonly #remote: string
+  readonly #clientAddress: string
   #identity: SaslIdentity | null = null
   #mechanism: string | null = null
   #exchange: SaslExchange | null = null
   #sessionEndsAtMs = Number.POSITIVE_INFINITY
 
-  constructor(settings: SaslSettings, remote: string) {
+  constructor(settings: SaslSettings, clientAddress: string) {
     this.#settings = settings
-    this.#remote = remote
+    this.#clientAddress = clientAddress
   }
 
   /** The authenticated user; null before the first authentication is complete. */
@@ -67,15 +67,18 @@ export class SaslAuthentication {
 
   /** Selects the mechanism. @throws KafkaError UNSUPPORTED_SASL_MECHANISM, ILLEGAL_SASL_STATE. */
   selectMechanism(name: string): void {
-    const isFirst = this.#identity === null
-    if (this.#exchange !== null || (!isFirst && this.#sessionEndsAtMs === Number.POSITIVE_INFINITY)) {
+    const isFirstAuthentication = this.#identity === null
+    if (
+      this.#exchange !== null ||
+      (!isFirstAuthentication && this.#sessionEndsAtMs === Number.POSITIVE_INFINITY)
+    ) {
       throw new KafkaError('ILLEGAL_SASL_STATE', 'The client has already selected a SASL mechanism')
     }
     const mechanism = this.#settings.mechanisms.get(name)
-    if (mechanism === undefined || (!isFirst && name !== this.#mechanism)) {
-      const enabled = isFirst ? this.mechanisms.join(', ') : this.#mechanism
+    if (mechanism === undefined || (!isFirstAuthentication && name !== this.#mechanism)) {
+      const enabled = isFirstAuthentication ? this.mechanisms.join(', ') : this.#mechanism
       const message = `The client requested the SASL mechanism ${name}, but it can use only ${enabled}`
-      this.#settings.logger.warn('authentication failed', { client: this.#remote, error: message })
+      this.#settings.logger.warn('authentication failed', { client: this.#clientAddress, error: message })
       throw new KafkaError('UNSUPPORTED_SASL_MECHANISM', message)
     }
     this.#mechanism = name
@@ -93,7 +96,7 @@ export class SaslAuthentication {
       if (!(error instanceof KafkaError)) throw error
       const { logger, clock, failureDelayMs } = this.#settings
       const mechanism = this.#mechanism ?? 'none'
-      logger.warn('authentication failed', { client: this.#remote, mechanism, error: error.message })
+      logger.warn('authentication failed', { client: this.#clientAddress, mechanism, error: error.message })
       if (failureDelayMs > 0) await delay(clock, failureDelayMs)
       throw error
     }

@@ -21,13 +21,16 @@ const SEPARATOR = '\u0001'
 
 const TOKEN_FIELD = 'auth=Bearer '
 
-/** The public keys: the URL of a JWKS endpoint, or the content of a JWKS file. Null accepts unsecured tokens. */
+/**
+ * The public keys: the URL of a JWKS endpoint, or the content of a JWKS file. If null, the broker accepts unsigned
+ * tokens.
+ */
 export type TokenKeys = { readonly url: string } | { readonly jwks: JSONWebKeySet } | null
 
 /** How the broker checks tokens. */
 export interface TokenSettings {
   readonly keys: TokenKeys
-  /** The accepted audiences. Empty accepts every audience. */
+  /** The accepted audiences. If the list is empty, the audience is not checked. */
   readonly audiences: readonly string[]
   /** The expected issuer, or null. */
   readonly issuer: string | null
@@ -37,7 +40,7 @@ export interface TokenSettings {
 
 /** Creates the mechanism. */
 export function oauthBearerMechanism(settings: TokenSettings): SaslMechanism {
-  const verify = verifierOf(settings)
+  const verify = createVerifier(settings)
   return () => new OAuthBearerExchange(async (token) => identityOf(await verify(token), settings))
 }
 
@@ -51,8 +54,8 @@ class OAuthBearerExchange implements SaslExchange {
   }
 
   /**
-   * After an invalid token, the server sends a JSON error. The client confirms it with one byte, and then the
-   * authentication fails.
+   * After an invalid token, the server sends a JSON error. The client acknowledges it with a one-byte message, and then
+   * the authentication fails.
    */
   async next(message: Buffer): Promise<SaslStep> {
     if (this.#failure !== null) throw authenticationFailed(this.#failure)
@@ -65,23 +68,23 @@ class OAuthBearerExchange implements SaslExchange {
       const { errors } = await jose()
       const isInvalid =
         error instanceof InvalidClaimError || error instanceof errors.JOSEError || error instanceof TypeError
-      if (!isInvalid && !(error instanceof KeysError)) throw error
+      if (!isInvalid && !(error instanceof JwksLoadError)) throw error
       this.#failure = isInvalid ? `The OAuth token is invalid: ${error.message}` : describeError(error)
       return { reply: Buffer.from('{"status":"invalid_token"}'), identity: null }
     }
   }
 }
 
-/** The library is loaded on first use, because every node imports this file. */
+/** Loads jose on first use, so that nodes without OAUTHBEARER do not pay for the import. */
 const jose = () => import('jose')
 
 /** A required claim of the token is missing. */
 class InvalidClaimError extends Error {}
 
-/** The keys of the identity provider are unreachable or damaged. */
-class KeysError extends Error {}
+/** The identity provider's JWKS cannot be fetched or is invalid. */
+class JwksLoadError extends Error {}
 
-function verifierOf({ keys, audiences, issuer }: TokenSettings): (token: string) => Promise<JWTPayload> {
+function createVerifier({ keys, audiences, issuer }: TokenSettings): (token: string) => Promise<JWTPayload> {
   const options = {
     clockTolerance: CLOCK_SKEW_SECONDS,
     requiredClaims: ['exp'],
@@ -89,12 +92,15 @@ function verifierOf({ keys, audiences, issuer }: TokenSettings): (token: string)
     ...(issuer === null ? {} : { issuer }),
   }
   if (keys === null) return async (token) => (await jose()).UnsecuredJWT.decode(token, options).payload
-  const findKey = keyFinderOf(keys)
+  const findKey = createKeyResolver(keys)
   return async (token) => (await (await jose()).jwtVerify(token, findKey, options)).payload
 }
 
-/** The function rejects with KeysError, or with a JOSEError if the token selects no key. */
-function keyFinderOf(keys: NonNullable<TokenKeys>): JWTVerifyGetKey {
+/**
+ * Returns a key resolver. It rejects with JwksLoadError if the JWKS cannot be loaded, and with a JOSEError if no single
+ * key matches the token.
+ */
+function createKeyResolver(keys: NonNullable<TokenKeys>): JWTVerifyGetKey {
   let keySet: JWTVerifyGetKey | null = null
   return async (header, token) => {
     const { createLocalJWKSet, createRemoteJWKSet, errors } = await jose()
@@ -104,7 +110,7 @@ function keyFinderOf(keys: NonNullable<TokenKeys>): JWTVerifyGetKey {
     } catch (cause) {
       const tokenErrors = [errors.JWKSNoMatchingKey, errors.JWKSMultipleMatchingKeys, errors.JOSENotSupported]
       if (tokenErrors.some((type) => cause instanceof type)) throw cause
-      throw new KeysError(
+      throw new JwksLoadError(
         `The broker cannot load the keys from sasl.oauthbearer.jwks.endpoint.url: ${describeError(cause)}`,
         { cause },
       )
@@ -119,7 +125,7 @@ function identityOf(payload: JWTPayload, { subjectClaim }: TokenSettings) {
     throw new InvalidClaimError(`the claim ${subjectClaim} with the user name is missing`)
   }
   if (payload.exp === undefined) throw new InvalidClaimError('the claim exp is missing')
-  // The claim can be any number, but the response has an integer.
+  // `exp` can be fractional or huge, but the session lifetime in the SaslAuthenticate response is an integer.
   const expiresAtMs = Math.min(Math.floor(payload.exp * SECOND_MS), Number.MAX_SAFE_INTEGER)
   return { username, expiresAtMs, isToken: false }
 }

@@ -24,11 +24,11 @@ function start(mechanisms: SaslMechanisms, maxReauthMs = 0) {
   return { clock, sasl: new SaslAuthentication(settings, '10.0.0.1') }
 }
 
-/** Logs in as a user with the password `secret`. */
+/** Tries to log in with `password`. The correct password is `secret`. */
 async function loginWithScram(
   mechanism: ScramName,
   password: string,
-  changed?: (final: string) => string,
+  tamperWithFinalMessage?: (final: string) => string,
 ): Promise<boolean> {
   const username = 'a,b=c'
   const credential = await createScramCredential(mechanism, 'secret')
@@ -37,7 +37,7 @@ async function loginWithScram(
     user.username === username ? { credential, identity } : null,
   )()
   const send = async (message: Buffer) => (await exchange.next(message)).reply
-  return authenticateWithScram(send, { mechanism, username, password }, changed)
+  return authenticateWithScram(send, { mechanism, username, password }, tamperWithFinalMessage)
 }
 
 describe('SCRAM', () => {
@@ -51,8 +51,8 @@ describe('SCRAM', () => {
     ['another channel binding', (final: string) => final.replace('biws', 'eSws')],
     ['a short proof', (final: string) => final.replace(/p=.*/, 'p=AAAA')],
     ['no proof', (final: string) => final.replace(/,p=.*/, '')],
-  ])('rejects a final message with %s', async (_title, changed) => {
-    await expect(loginWithScram('SCRAM-SHA-256', 'secret', changed)).rejects.toThrow()
+  ])('rejects a final message with %s', async (_title, tamperWithFinalMessage) => {
+    await expect(loginWithScram('SCRAM-SHA-256', 'secret', tamperWithFinalMessage)).rejects.toThrow()
   })
 
   it('rejects an unknown user and an invalid first message', async () => {
@@ -92,7 +92,7 @@ describe('OAUTHBEARER', () => {
   it.each([
     ['an expired token', new UnsecuredJWT().setSubject('alice').setExpirationTime(1_000).encode()],
     ['a token without a user', new UnsecuredJWT().setExpirationTime('1h').encode()],
-    ['something else', 'x.y.z'],
+    ['a malformed token', 'x.y.z'],
   ])('sends an error for %s, and then rejects the client', async (_title, token) => {
     const exchange = mechanism()
     const step = await exchange.next(message(token))
@@ -104,14 +104,14 @@ describe('OAUTHBEARER', () => {
 
 describe('OAUTHBEARER with the keys of an identity provider', async () => {
   const provider = await generateKeyPair('ES256')
-  const stranger = await generateKeyPair('ES256')
+  const untrustedKeyPair = await generateKeyPair('ES256')
   const publicKey = await exportJWK(provider.publicKey)
   const jwks = { keys: [publicKey] }
   const claims = { user: 'alice', aud: 'kafka', iss: 'shop', exp: Math.floor(Date.now() / 1_000) + 600 }
   const sign = (change = {}, { privateKey } = provider) =>
     new SignJWT({ ...claims, ...change }).setProtectedHeader({ alg: 'ES256' }).sign(privateKey)
 
-  /** Rejects with the reason if the token is not accepted. */
+  /** Logs in with the token. Rejects with the broker's error if the token is invalid. */
   async function logIn(keys: TokenKeys, token: string) {
     const exchange = oauthBearerMechanism({
       keys,
@@ -134,7 +134,7 @@ describe('OAUTHBEARER with the keys of an identity provider', async () => {
   })
 
   it.each([
-    ['another key', () => sign({}, stranger), 'signature verification failed'],
+    ['another key', () => sign({}, untrustedKeyPair), 'signature verification failed'],
     ['no signature', async () => new UnsecuredJWT(claims).encode(), 'alg'],
     ['another audience', () => sign({ aud: 'mail' }), '"aud"'],
     ['another issuer', () => sign({ iss: 'other' }), '"iss"'],

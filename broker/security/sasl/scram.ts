@@ -20,7 +20,7 @@ export const SCRAM_MECHANISMS = {
 /** The name of a SCRAM mechanism. */
 export type ScramName = keyof typeof SCRAM_MECHANISMS
 
-/** Allowed numbers of iterations, as in Kafka. */
+/** The allowed range of the iteration count, as in Kafka. */
 export const SCRAM_ITERATIONS = { min: 4_096, max: 16_384 } as const
 
 const SALT_BYTES = 16
@@ -35,7 +35,7 @@ export interface ScramCredential {
 }
 
 /** A credential and the identity of its user. For a delegation token, the user is the owner of the token. */
-export interface ScramLogin {
+export interface StoredScramUser {
   readonly credential: ScramCredential
   readonly identity: SaslIdentity
 }
@@ -44,10 +44,10 @@ export interface ScramLogin {
  * Finds the credential of a user, or of a delegation token if `isToken` is true. Returns null if there is no
  * credential.
  */
-export type FindScramLogin = (
+export type FindScramUser = (
   name: ScramName,
   user: { readonly username: string; readonly isToken: boolean },
-) => Promise<ScramLogin | null>
+) => Promise<StoredScramUser | null>
 
 /** Returns the name of the mechanism with this id, or null. */
 export function scramNameOf(id: number): ScramName | null {
@@ -88,14 +88,14 @@ export async function saltPassword(
 }
 
 /** Creates the mechanism. */
-export function scramMechanism(name: ScramName, find: FindScramLogin): SaslMechanism {
+export function scramMechanism(name: ScramName, find: FindScramUser): SaslMechanism {
   return () => new ScramExchange(name, find)
 }
 
 /** The client-first and server-first messages. */
 interface FirstMessages {
-  readonly login: ScramLogin
-  /** `n,,` in base64, with the authorization id if there is one. */
+  readonly login: StoredScramUser
+  /** The base64-encoded GS2 header (`n,,` or `n,a=<authzid>,`). */
   readonly channelBinding: string
   readonly nonce: string
   readonly clientFirst: string
@@ -104,25 +104,25 @@ interface FirstMessages {
 
 class ScramExchange implements SaslExchange {
   readonly #name: ScramName
-  readonly #find: FindScramLogin
-  #first: FirstMessages | null = null
+  readonly #find: FindScramUser
+  #firstMessages: FirstMessages | null = null
 
-  constructor(name: ScramName, find: FindScramLogin) {
+  constructor(name: ScramName, find: FindScramUser) {
     this.#name = name
     this.#find = find
   }
 
   async next(message: Buffer) {
     const text = message.toString('utf8')
-    if (this.#first === null) {
-      this.#first = await this.#begin(text)
-      return { reply: Buffer.from(this.#first.serverFirst), identity: null }
+    if (this.#firstMessages === null) {
+      this.#firstMessages = await this.#handleClientFirst(text)
+      return { reply: Buffer.from(this.#firstMessages.serverFirst), identity: null }
     }
-    const reply = this.#finish(this.#first, text)
-    return { reply, identity: this.#first.login.identity }
+    const reply = this.#handleClientFinal(this.#firstMessages, text)
+    return { reply, identity: this.#firstMessages.login.identity }
   }
 
-  async #begin(text: string): Promise<FirstMessages> {
+  async #handleClientFirst(text: string): Promise<FirstMessages> {
     const match = /^(n,(?:a=([^,]*))?,)(n=([^,]+),r=([^,]+)(?:,(.*))?)$/s.exec(text)
     if (match === null) throw authenticationFailed('Invalid SCRAM client first message format')
     const [
@@ -154,7 +154,10 @@ class ScramExchange implements SaslExchange {
     }
   }
 
-  #finish({ login, nonce, clientFirst, serverFirst, channelBinding }: FirstMessages, text: string): Buffer {
+  #handleClientFinal(
+    { login, nonce, clientFirst, serverFirst, channelBinding }: FirstMessages,
+    text: string,
+  ): Buffer {
     const match = /^(c=([^,]+),r=([^,]+)(?:,.*)?),p=([^,]+)$/s.exec(text)
     if (match === null) throw authenticationFailed('Invalid SCRAM client final message format')
     const [, withoutProof = '', binding, finalNonce, proofText = ''] = match
