@@ -92,9 +92,9 @@ test('exports a chart, the rules and a Grafana dashboard', async ({ loupe: { pag
   )
 })
 
-test('charts a remote cluster without setup, and adds a metrics address', async ({ loupe: { page } }) => {
+test('charts a remote cluster without setup, and adds a metrics endpoint', async ({ loupe: { page } }) => {
   await openMetrics(page)
-  await choose(page, 'More actions', 'Metrics addresses…')
+  await choose(page, 'More actions', 'Metrics endpoints…')
   const dialog = page.getByRole('dialog')
   const jolokia = await dialog
     .getByText(/^http:/)
@@ -106,7 +106,7 @@ test('charts a remote cluster without setup, and adds a metrics address', async 
   await page.getByRole('link', { name: 'Metrics', exact: true }).first().click()
   await expect(page.locator('.metric-now > b').first()).toHaveText('0', SAMPLES)
   await saveScreenshot(page, 'metrics-remote')
-  await page.getByRole('button', { name: 'Add a metrics address' }).first().click()
+  await page.getByRole('button', { name: 'Add a metrics endpoint' }).first().click()
   const add = async (path: string) => {
     await dialog.getByRole('textbox', { name: 'Address' }).fill(jolokia.replace('/jolokia', path))
     await dialog.getByRole('button', { name: 'Test and add' }).click()

@@ -11,7 +11,7 @@ import org.apache.kafka.common.serialization.*;
 
 /**
  * Uses a cluster, so that it creates its MBeans. The second argument is the JMX port of Apache Kafka, whose attributes
- * are then printed, or the metrics addresses of Loupe, where the telemetry of the producer must appear.
+ * are then printed, or the metrics endpoints of Loupe, where the telemetry of the producer must appear.
  */
 public class MetricsLoad {
   public static void main(String[] args) throws Exception {

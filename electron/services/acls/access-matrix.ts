@@ -10,7 +10,7 @@ import {
 } from '#contract/acls'
 import { fromKafkaAcl, toKafkaAcl } from '../acl-values.ts'
 
-/** Maximum number of hosts that are tried for one principal. */
+/** If the check is for any host, it tries the hosts that the principal's ALLOW ACLs name, up to this limit. */
 const MAX_HOSTS = 20
 
 export function accessMatrix(
@@ -21,13 +21,13 @@ export function accessMatrix(
     { superUsers: new Set(), allowsWithoutAcl: allowsWithoutAcl ?? false },
     acls.map(toKafkaAcl),
   )
-  const forHosts =
+  const hostSpecificAcls =
     host === ANY_NAME
       ? acls.filter((acl) => acl.resourceType === type && acl.host !== ANY_NAME && acl.permission === 'ALLOW')
       : []
   return principals.map((principal) => {
     const isSuperUser = superUsers?.includes(principal) ?? false
-    const namedHosts = forHosts
+    const namedHosts = hostSpecificAcls
       .filter((acl) => acl.principal === principal || acl.principal === 'User:*')
       .map((acl) => acl.host)
     const hosts = [...new Set([host, ...namedHosts])].slice(0, MAX_HOSTS)

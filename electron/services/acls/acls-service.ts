@@ -64,7 +64,8 @@ function sortAcls(acls: readonly Acl[]): Acl[] {
 
 /**
  * Reads the configs of the authorizer from one broker. Apache Kafka does not report the values of these configs, but
- * it reports whether they are set. A user without DescribeConfigs on the cluster does not get them either.
+ * it reports whether they are set. A value is null (unknown) if it is hidden, or if the user lacks the DescribeConfigs
+ * permission on the cluster.
  */
 async function readAuthorizerSettings(
   client: KafkaClient,

@@ -27,8 +27,8 @@ const decide = (acls: readonly Acl[], changed: Partial<AccessQuestion> = {}) =>
     { ...question, ...changed },
   )
 
-describe('the decision about a permission', () => {
-  it('is made by a Deny ACL, and also reports the matching Allow ACL', () => {
+describe('decideAccess', () => {
+  it('denies access because of a Deny ACL, and also reports the matching Allow ACL', () => {
     expect(decide([byPrefix, denial])).toMatchObject({
       isAllowed: false,
       decidedBy: 'deny',
@@ -37,7 +37,7 @@ describe('the decision about a permission', () => {
     })
   })
 
-  it('is made by an Allow ACL, even if it only implies the operation', () => {
+  it('allows an operation that an Allow ACL only implies', () => {
     expect(decide([byPrefix], { operation: 'DESCRIBE' })).toMatchObject({
       decidedBy: 'allow',
       allowing: byPrefix,

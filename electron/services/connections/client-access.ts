@@ -17,7 +17,7 @@ export function clientAccessOf(
   secrets: ConnectionSecrets,
 ): ClientAccess | null {
   const { protocol, addresses } = security
-  const sasl = protocol.startsWith('SASL') ? loginOf(security, secrets) : null
+  const sasl = protocol.startsWith('SASL') ? saslLoginOf(security, secrets) : null
   const tls = protocol.endsWith('SSL') ? tlsOf(security, secrets) : null
   const proxy = proxyOf(security, secrets)
   if (sasl === null && tls === null && proxy === null && Object.keys(addresses).length === 0) return null
@@ -33,7 +33,10 @@ function hasRegistryTls(
   return /^https:/i.test(url) && [trustStore, keyStore, clientKey].some((source) => source !== '')
 }
 
-/** Reads the key stores. @throws AppError invalid-input with the reason. */
+/**
+ * Returns the registry's URL with its credentials, proxy and TLS settings. Reads the key store files. @throws AppError
+ * invalid-input with the reason.
+ */
 export function registryAddressOf(
   url: string,
   security: ConnectionSecurity,
@@ -56,7 +59,7 @@ function registryAuthorizationOf(
   return registryPassword === '' ? null : `Bearer ${registryPassword}`
 }
 
-function loginOf(security: ConnectionSecurity, secrets: ConnectionSecrets): SaslLogin {
+function saslLoginOf(security: ConnectionSecurity, secrets: ConnectionSecrets): SaslLogin {
   const { mechanism, username, tokenUrl, scope, region } = security
   const { password = '', sessionToken = '' } = secrets
   if (mechanism === 'GSSAPI') return { mechanism, serviceName: security.serviceName || 'kafka' }
@@ -94,23 +97,23 @@ function tlsOf(security: ConnectionSecurity, secrets: ConnectionSecrets): TlsCli
   const trusted =
     trustStore === ''
       ? {}
-      : { trusted: read('trust store', trustStore, trustStorePassword, (file) => readTrustStore(file)) }
+      : { trusted: loadStore('trust store', trustStore, trustStorePassword, (file) => readTrustStore(file)) }
   const keySource = keyStore || clientKey
   const key =
     keyFile === '' || keyStore === ''
       ? []
-      : read('key file', keyFile, '', ({ bytes }) => [Buffer.from('\n'), bytes])
+      : loadStore('key file', keyFile, '', ({ bytes }) => [Buffer.from('\n'), bytes])
   const identity =
     keySource === ''
       ? {}
-      : read('key store', keySource, keyStorePassword, (file) =>
+      : loadStore('key store', keySource, keyStorePassword, (file) =>
           readKeyStore({ ...file, bytes: Buffer.concat([file.bytes, ...key]) }, keyPassword),
         )
   return { ...identity, ...trusted, checksHostName }
 }
 
-/** `source` is the path of a file, or text in PEM format. */
-function read<Result>(
+/** Loads and parses a key store or trust store. `source` is a file path or inline PEM text. */
+function loadStore<Result>(
   label: string,
   source: string,
   password: string,
@@ -121,7 +124,7 @@ function read<Result>(
   try {
     return parse({ bytes: isText ? Buffer.from(source) : readFile(source), password })
   } catch (error) {
-    const reason = error instanceof KeyStoreError ? error.message : readFailure(error)
+    const reason = error instanceof KeyStoreError ? error.message : describeReadFailure(error)
     throw new AppError('invalid-input', `${name} ${reason}.`, { cause: error })
   }
 }
@@ -135,7 +138,7 @@ function readFile(source: string): Buffer {
   return fs.readFileSync(file)
 }
 
-function readFailure(error: unknown): string {
+function describeReadFailure(error: unknown): string {
   const code = error instanceof Error && 'code' in error ? error.code : null
   if (code === 'ENOENT') return 'does not exist on the machine of the app. Enter its full path'
   return code === 'EACCES' ? 'cannot be read by the app' : 'cannot be read'

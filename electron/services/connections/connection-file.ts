@@ -11,7 +11,7 @@ const PlainFile = z.object({ loupeConnections: z.array(PortableConnection).max(M
 const ConnectionFile = z.union([PlainFile, z.object({ encryptedLoupeConnections: z.string() })])
 
 const ALGORITHM = 'PBES2-HS512+A256KW'
-/** The recommendation of OWASP for PBKDF2 with SHA-512. */
+/** The iteration count that OWASP recommends for PBKDF2 with SHA-512. */
 const ITERATIONS = 210_000
 
 export async function encodeConnections(
@@ -57,7 +57,7 @@ function parse<File>(schema: z.ZodType<File>, text: string): File {
   }
 }
 
-/** Also removes passwords that the user has typed into a URL. */
+/** Removes the secrets of a connection, including passwords that are embedded in its URLs. */
 export function withoutSecrets({
   schemaRegistry,
   security,

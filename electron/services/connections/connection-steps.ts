@@ -17,7 +17,7 @@ export interface StepContext {
   readonly signal: AbortSignal
 }
 
-/** The result of a successful step: its detail, or a warning. */
+/** The result of a step that did not fail: the text to display, or a warning. */
 export type StepResult = string | { readonly warning: string }
 
 /** Runs one step and measures its time. */
@@ -40,8 +40,8 @@ export async function runStep(
     return typeof result === 'string' ? done('ok', result) : done('warning', result.warning)
   } catch (error) {
     const reason = asSentence(describeError(error))
-    const namesSetting = reason.includes('(ssl.')
-    return done('failed', namesSetting ? reason : `${reason} ${ADVICE[description.step]}`.trim())
+    const mentionsSslConfig = reason.includes('(ssl.')
+    return done('failed', mentionsSslConfig ? reason : `${reason} ${ADVICE[description.step]}`.trim())
   }
 }
 
@@ -60,7 +60,7 @@ const ADVICE: Readonly<Record<TestStep['step'], string>> = {
   registry: '',
 }
 
-/** Looks up the IP addresses of a `host:port`, or of the address that replaces it. */
+/** Resolves the host of a `host:port` in DNS, after applying the connection's address overrides. */
 export async function resolve(server: string, access: ClientAccess | null): Promise<string> {
   const { host } = parseAddress(access?.addresses?.[server] ?? server)
   if (access?.proxy) return `The ${access.proxy.type === 'ssh' ? 'SSH server' : 'proxy'} resolves ${host}`
@@ -83,7 +83,7 @@ export async function openOnce({ runtime, signal }: StepContext, server: string)
   return connection
 }
 
-/** Opens a connection and closes it. */
+/** Tests that a connection can be opened, and returns the text to display. */
 export async function connect(context: StepContext, server: string): Promise<string> {
   const { remoteHost, remotePort } = await openOnce(context, server)
   return remoteHost === '' ? 'Connected through the SSH tunnel' : `Connected to ${remoteHost}:${remotePort}`

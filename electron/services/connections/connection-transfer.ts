@@ -23,16 +23,16 @@ export function connectionTransfer({
   readonly secretsOf: (id: ConnectionId) => ConnectionSecrets
   readonly save: (connection: PortableConnection) => Promise<ConnectionProfile>
 }): Pick<AppServices['connections'], 'duplicate' | 'export' | 'import'> {
-  const remote = () => profiles().filter(({ kind }) => kind === 'remote')
+  const remoteProfiles = () => profiles().filter(({ kind }) => kind === 'remote')
   const names = () => new Set(profiles().map(({ name }) => name))
   const toPortable = (profile: ConnectionProfile) =>
     PortableConnection.parse({ ...profile, secrets: secretsOf(profile.id) })
   return {
     duplicate: async ({ connectionId }) => {
-      const profile = remote().find(({ id }) => id === connectionId)
+      const profile = remoteProfiles().find(({ id }) => id === connectionId)
       if (profile === undefined)
         throw new AppError('not-found', `No remote connection has the id ${connectionId}.`)
-      return save({ ...toPortable(profile), name: freeName(profile.name, names()) })
+      return save({ ...toPortable(profile), name: uniqueName(profile.name, names()) })
     },
     export: async ({ folder, passphrase }) => {
       const filePath = exportFilePath({
@@ -41,7 +41,7 @@ export function connectionTransfer({
         format: 'json',
         nowMs: Date.now(),
       })
-      const text = await encodeConnections(remote().map(toPortable), passphrase)
+      const text = await encodeConnections(remoteProfiles().map(toPortable), passphrase)
       try {
         await fs.writeFile(filePath, text, { mode: 0o600 })
       } catch (error) {
@@ -57,17 +57,18 @@ export function connectionTransfer({
     },
     import: async ({ text, passphrase, isPreview }) => {
       const connections = await decodeConnections(text, passphrase)
-      const saved = remote().map(toPortable)
+      const saved = remoteProfiles().map(toPortable)
       const usedNames = names()
       const results: ImportedConnection[] = []
       for (const connection of connections) {
         const { bootstrapServers } = connection
-        if (saved.some((other) => contains(other, connection))) {
+        if (saved.some((other) => isSameConnection(other, connection))) {
           results.push({ name: connection.name, bootstrapServers, outcome: 'skipped' })
           continue
         }
-        // Replacing a connection would send its saved password to the servers in the file.
-        const name = freeName(connection.name, usedNames)
+        // Never overwrite a saved connection: Loupe would then send its password to the servers named in the imported
+        // file.
+        const name = uniqueName(connection.name, usedNames)
         usedNames.add(name)
         if (!isPreview) await save({ ...connection, name })
         results.push({ name, bootstrapServers, outcome: name === connection.name ? 'added' : 'renamed' })
@@ -77,14 +78,14 @@ export function connectionTransfer({
   }
 }
 
-function contains(saved: PortableConnection, imported: PortableConnection): boolean {
+function isSameConnection(saved: PortableConnection, imported: PortableConnection): boolean {
   return isDeepStrictEqual(saved, imported) || isDeepStrictEqual(withoutSecrets(saved), imported)
 }
 
 /** Leaves room for a numeric suffix within the limit of 80 characters. */
 const KEPT_NAME_CHARACTERS = 72
 
-function freeName(wanted: string, taken: ReadonlySet<string>): string {
+function uniqueName(wanted: string, taken: ReadonlySet<string>): string {
   let name = wanted
   for (let number = 2; taken.has(name); number += 1)
     name = `${wanted.slice(0, KEPT_NAME_CHARACTERS)} (${number})`

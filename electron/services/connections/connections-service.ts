@@ -34,7 +34,7 @@ import { testConnection } from './test-connection.ts'
 /** Time between health checks of a connection in use. */
 const PROBE_INTERVAL_MS = 5_000
 
-/** Timeout of one check. */
+/** Timeout of one health check. */
 const PROBE_TIMEOUT_MS = 4_000
 
 /** A client is closed if it is not used for this time. */
@@ -43,22 +43,25 @@ const IDLE_CLOSE_MS = 10 * 60_000
 const CLIENT_ID = 'loupe'
 
 /** Errors that mean the cluster rejected the credentials. */
-const REJECTIONS: ReadonlySet<string> = new Set(['SASL_AUTHENTICATION_FAILED', 'UNSUPPORTED_SASL_MECHANISM'])
+const AUTHENTICATION_ERRORS: ReadonlySet<string> = new Set([
+  'SASL_AUTHENTICATION_FAILED',
+  'UNSUPPORTED_SASL_MECHANISM',
+])
 
 interface OpenClient {
   readonly client: KafkaClient
   readonly bootstrapServers: string
   readonly access: ClientAccess | null
-  /** Cached, because it contains the content of key stores. */
+  /** The schema registry endpoint. It is cached, because building it reads key store files. */
   registry?: HttpEndpoint
-  /** The brokers in the last response. */
+  /** The brokers that the last successful health check found. */
   brokers: readonly BrokerAddress[]
   lastUsedMs: number
   /** The health check in progress. */
   probe: Promise<void> | null
   /**
-   * True after the cluster has rejected the credentials. Until `retry`, no request is sent, because more attempts could
-   * lock the account.
+   * True after the cluster has rejected the credentials. No request is sent until the user calls `retry`, because more
+   * failed logins could lock the account.
    */
   isRejected: boolean
 }
@@ -76,7 +79,7 @@ export interface ConnectionsOptions {
   readonly localSecurityFolder: () => string | undefined
   /** The credentials for the local cluster; null without security. */
   readonly localAccess: () => ClientAccess | null
-  /** Undefined while masking is off. */
+  /** Returns the masking rules, or undefined while masking is off. */
   readonly masking: () => MaskingRules | undefined
   readonly recordActivity: RecordActivity
 }
@@ -87,7 +90,7 @@ export class Connections implements ClusterAccess {
   readonly #states = new Map<ConnectionId, ConnectionState>()
   readonly #listeners = new Set<(state: ConnectionState) => void>()
   readonly #stopProbing: () => void
-  /** Time of the last regular check. */
+  /** Time of the last periodic health check. */
   #checkedAtMs: number
 
   constructor(options: ConnectionsOptions) {
@@ -231,14 +234,14 @@ export class Connections implements ClusterAccess {
       ...profile,
       savedSecrets: SecretName.options.filter((name) => name in this.#options.secrets.get(profile.id)),
     }))
-    return [this.#local(), ...saved]
+    return [this.#localProfile(), ...saved]
   }
 
   /** Call this when the local cluster has started, stopped or changed its ports. */
   localClusterChanged(): void {
     const openClient = this.#openClients.get(LOCAL_CONNECTION_ID)
     const address = this.#options.localBootstrapServers()
-    // Keep a client that knows one of the brokers. It discovers new brokers automatically.
+    // Keep the client if one of its bootstrap servers is still valid: it discovers the other brokers from the metadata.
     if (openClient !== undefined && !sharesAddress(openClient.bootstrapServers, address))
       this.#close(LOCAL_CONNECTION_ID)
     if (address === '') this.#emit(idleState(LOCAL_CONNECTION_ID))
@@ -249,10 +252,10 @@ export class Connections implements ClusterAccess {
     this.#stopProbing()
     const clients = [...this.#openClients.values()].map(({ client }) => client.close())
     this.#openClients.clear()
-    await Promise.all(clients) // one for each connection in use
+    await Promise.all(clients) // bounded: one promise per open client
   }
 
-  #local(): ConnectionProfile {
+  #localProfile(): ConnectionProfile {
     return {
       id: LOCAL_CONNECTION_ID,
       name: 'Local cluster',
@@ -269,7 +272,7 @@ export class Connections implements ClusterAccess {
   }
 
   #profile(id: ConnectionId): ConnectionProfile {
-    const profile = id === LOCAL_CONNECTION_ID ? this.#local() : this.#options.profiles.get(id)
+    const profile = id === LOCAL_CONNECTION_ID ? this.#localProfile() : this.#options.profiles.get(id)
     if (profile === undefined)
       throw new AppError('not-found', `The connection ${id} does not exist. It may have been removed.`)
     return profile
@@ -294,8 +297,8 @@ export class Connections implements ClusterAccess {
     return access === null ? runtime : { ...runtime, network: securedNetwork(runtime, access) }
   }
 
-  async #save(typed: ConnectionInput): Promise<ConnectionProfile> {
-    const { secrets, ...input } = separateSecrets(typed)
+  async #save(inputWithSecrets: ConnectionInput): Promise<ConnectionProfile> {
+    const { secrets, ...input } = separateSecrets(inputWithSecrets)
     const { profiles } = this.#options
     if (input.id === LOCAL_CONNECTION_ID)
       throw new AppError(
@@ -388,13 +391,13 @@ export class Connections implements ClusterAccess {
   #probe(id: ConnectionId): Promise<void> {
     const openClient = this.#openClients.get(id)
     if (openClient === undefined) return Promise.resolve()
-    openClient.probe ??= this.#describe(id, openClient).finally(() => {
+    openClient.probe ??= this.#checkHealth(id, openClient).finally(() => {
       openClient.probe = null
     })
     return openClient.probe
   }
 
-  async #describe(id: ConnectionId, openClient: OpenClient): Promise<void> {
+  async #checkHealth(id: ConnectionId, openClient: OpenClient): Promise<void> {
     try {
       const cluster = await openClient.client.admin.describeCluster({ timeoutMs: PROBE_TIMEOUT_MS })
       if (this.#openClients.get(id) !== openClient) return
@@ -416,7 +419,7 @@ export class Connections implements ClusterAccess {
       })
     } catch (error) {
       if (this.#openClients.get(id) !== openClient) return
-      openClient.isRejected = error instanceof KafkaError && REJECTIONS.has(error.errorName)
+      openClient.isRejected = error instanceof KafkaError && AUTHENTICATION_ERRORS.has(error.errorName)
       const previousState = this.#stateOf(id)
       const failingSinceMs =
         previousState.state === 'connected'

@@ -8,9 +8,9 @@ import { errorNameOf } from '#broker/wire/kafka-error'
 import { openOnce, STEP_TIMEOUT_MS, type StepContext } from './connection-steps.ts'
 
 /** Node.js error codes which show that the server speaks TLS. */
-const TLS_SERVER = /CERT|UNABLE_TO_VERIFY|HANDSHAKE_FAILURE/
+const TLS_ERROR_CODES = /CERT|UNABLE_TO_VERIFY|HANDSHAKE_FAILURE/
 
-/** Returns the setting to change if the port uses a different security protocol than `access`; otherwise null. */
+/** Returns advice for the user if the port uses a different security protocol than `access`, or else null. */
 export async function detectProtocol(
   { runtime, signal }: StepContext,
   server: string,
@@ -21,7 +21,7 @@ export async function detectProtocol(
     signal,
     runtime: { ...runtime, network: securedNetwork(runtime, { ...access, sasl: null, tls: options }) },
   })
-  const mechanisms = await mechanismsOf(withTls(tls), server).catch(() => null) // the caller reports its own error
+  const mechanisms = await fetchSaslMechanisms(withTls(tls), server).catch(() => null) // the caller has the original error
   if (mechanisms === null) {
     const needsTls = tls === null && (await usesTls(withTls({}), server))
     return needsTls
@@ -40,7 +40,7 @@ function usesTls(context: StepContext, server: string): Promise<boolean> {
   return openOnce(context, server).then(
     () => true,
     (error: unknown) =>
-      error instanceof NetworkError && TLS_SERVER.test(String(Reflect.get(Object(error.cause), 'code'))),
+      error instanceof NetworkError && TLS_ERROR_CODES.test(String(Reflect.get(Object(error.cause), 'code'))),
   )
 }
 
@@ -48,7 +48,10 @@ function usesTls(context: StepContext, server: string): Promise<boolean> {
  * Returns the broker's SASL mechanisms, which it lists when it rejects an unknown one. Empty if the port does not use
  * SASL; null if the response is inconclusive.
  */
-async function mechanismsOf({ runtime }: StepContext, server: string): Promise<readonly string[] | null> {
+async function fetchSaslMechanisms(
+  { runtime }: StepContext,
+  server: string,
+): Promise<readonly string[] | null> {
   const connection = await ClientConnection.open(runtime, {
     ...parseAddress(server),
     clientId: 'loupe-test',

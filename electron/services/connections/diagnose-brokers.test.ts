@@ -41,7 +41,7 @@ it('returns the failed step of each broker, and ends when all brokers are checke
   ])
 })
 
-it('leaves the name lookup to the proxy', async () => {
+it('skips the DNS lookup if the connection uses a proxy', async () => {
   const proxy = { type: 'socks5', host: '127.0.0.1', port: 1, login: null } as const
   const context = { runtime: systemRuntime, signal: new AbortController().signal }
   const brokers = [{ brokerId: 1, address: 'broker.invalid:9092' }]

@@ -19,7 +19,10 @@ const MAX_CLOCK_DIFFERENCE_MS = 5 * SECOND_MS
 /** The resource type BROKER in DescribeConfigs. */
 const BROKER_RESOURCE = 4
 
-/** The cluster operations that the UI needs, each with its protocol bit and the features that depend on it. */
+/**
+ * The cluster operations that the UI needs, as tuples: the bit in `clusterAuthorizedOperations`, the name, and the
+ * effect if the permission is missing.
+ */
 const CLUSTER_OPERATIONS: readonly (readonly [number, string, string])[] = [
   [8, 'Describe', 'the quorum and log directories stay hidden'],
   [10, 'DescribeConfigs', 'broker settings stay hidden'],
@@ -82,8 +85,8 @@ export async function checkClock(client: KafkaClient, clock: Clock, limits: Limi
 }
 
 /**
- * Returns the first address at which the broker with this id responds; null if there is none. A broker describes only its
- * own configs, so its response confirms the id.
+ * Returns the first address at which the broker with this id responds; null if there is none. A broker rejects
+ * DescribeConfigs for another broker's id with INVALID_REQUEST, so any other response confirms the id.
  */
 export async function findAddressOf(
   brokerId: number,
@@ -102,7 +105,7 @@ export async function findAddressOf(
         },
         { broker: 'any', timeoutMs: STEP_TIMEOUT_MS, signal },
       )
-      // The broker validates the id before it checks permissions.
+      // An authorization error also confirms the id, because the broker validates the id first.
       const error = errorNameOf(results[0]?.errorCode ?? -1)
       if (error !== 'INVALID_REQUEST') return address
     } catch {

@@ -3,21 +3,21 @@ import type { ConnectionInput } from '#contract/connections'
 
 type Settings = Pick<ConnectionInput, 'schemaRegistry' | 'security' | 'secrets'>
 
-/** Moves passwords from URLs to the secrets, so that the file with the connections does not contain them. */
+/** Moves passwords from URLs to the secrets, so that they are not saved in plain text with the connection. */
 export function separateSecrets<Input extends Settings>(input: Input): Input {
   const security = { ...input.security }
   const secrets = { ...input.secrets }
-  const registry = loginIn(input.schemaRegistry ?? '')
+  const registry = extractCredentials(input.schemaRegistry ?? '')
   if (registry !== null) {
     security.registryUsername = registry.username
     secrets.registryPassword = registry.password
   }
-  const proxy = loginIn(security.proxy)
+  const proxy = extractCredentials(security.proxy)
   if (proxy !== null) {
     security.proxy = proxy.url.replace('//', `//${encodeURIComponent(proxy.username)}@`)
     secrets.proxyPassword = proxy.password
   }
-  const token = loginIn(security.tokenUrl)
+  const token = extractCredentials(security.tokenUrl)
   if (token !== null) {
     security.tokenUrl = token.url
     security.username = token.username
@@ -26,8 +26,8 @@ export function separateSecrets<Input extends Settings>(input: Input): Input {
   return { ...input, schemaRegistry: registry?.url ?? input.schemaRegistry, security, secrets }
 }
 
-/** Splits `scheme://user:password@host`. Null without a password. */
-function loginIn(url: string) {
+/** Splits `scheme://user:password@host` into URL and credentials. Returns null if the URL has no password. */
+function extractCredentials(url: string) {
   const match = /^(\w+:\/\/)([^:/]*):([^/]*)@(.*)$/.exec(url)
   if (match === null) return null
   const [, scheme = '', username = '', password = '', rest = ''] = match

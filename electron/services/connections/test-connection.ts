@@ -93,7 +93,10 @@ async function* testServers(context: TestContext): AsyncGenerator<TestStep, stri
   return reachable
 }
 
-/** With a wrong security protocol, the broker only closes the connection. This replaces such an error with its cause. */
+/**
+ * If the security protocol is wrong, the broker just closes the connection. Detects this case, and replaces the vague
+ * error with advice.
+ */
 async function withProtocolAdvice(context: TestContext, step: TestStep): Promise<TestStep> {
   if (step.outcome !== 'failed' || context.signal.aborted) return step
   const [server = ''] = step.target.split(',')
@@ -102,18 +105,18 @@ async function withProtocolAdvice(context: TestContext, step: TestStep): Promise
 }
 
 /** Returns a context with some client settings turned off, to test TCP, TLS and SASL separately. */
-function withAccessOverrides(context: TestContext, without: Partial<ClientAccess>): StepContext {
+function withAccessOverrides(context: TestContext, overrides: Partial<ClientAccess>): StepContext {
   const { runtime, signal, access } = context
   if (access === null) return context
-  return { signal, runtime: { ...runtime, network: securedNetwork(runtime, { ...access, ...without }) } }
+  return { signal, runtime: { ...runtime, network: securedNetwork(runtime, { ...access, ...overrides }) } }
 }
 
 async function testTls(context: StepContext, server: string) {
   const { certificate = null } = await openOnce(context, server)
   if (certificate === null) return 'Connected with TLS'
-  const leftMs = certificate.validUntilMs - context.runtime.clock.nowMs()
-  const detail = `Signed by ${certificate.issuer}, valid for ${Math.floor(leftMs / DAY_MS)} days`
-  return leftMs < EXPIRY_WARNING_MS ? { warning: detail } : detail
+  const remainingMs = certificate.validUntilMs - context.runtime.clock.nowMs()
+  const detail = `Signed by ${certificate.issuer}, valid for ${Math.floor(remainingMs / DAY_MS)} days`
+  return remainingMs < EXPIRY_WARNING_MS ? { warning: detail } : detail
 }
 
 async function testSasl(context: StepContext, server: string, { mechanism, username }: ConnectionSecurity) {
@@ -159,7 +162,7 @@ async function* testCluster(context: TestContext, servers: readonly string[]): A
       leaderIds = [...metadata.topics.values()].flatMap(({ partitions }) =>
         partitions.map(({ leaderId }) => leaderId),
       )
-      return `${counted(metadata.brokers.length, 'broker')}, ${counted(metadata.topics.size, 'topic')}`
+      return `${formatCount(metadata.brokers.length, 'broker')}, ${formatCount(metadata.topics.size, 'topic')}`
     })
     const advertisedAddresses = brokers.map(({ host, port }) => `${host}:${port}`)
     for (const [index, address] of advertisedAddresses.slice(0, MAX_ADVERTISED).entries()) {
@@ -170,13 +173,15 @@ async function* testCluster(context: TestContext, servers: readonly string[]): A
         const replacement = context.access?.addresses?.[address]
         return replacement === undefined ? address : `${address} → ${replacement}`
       })
-      const others = context.servers.filter((server) => !advertisedAddresses.includes(server))
+      const unadvertisedServers = context.servers.filter((server) => !advertisedAddresses.includes(server))
       const leaderCount = leaderIds.filter((id) => id === brokerId).length
       yield {
         ...step,
         broker: { id: brokerId, leaderCount, partitionCount: leaderIds.length },
         suggestedAddress:
-          step.outcome === 'failed' ? await findAddressOf(brokerId, others, securedContext) : null,
+          step.outcome === 'failed'
+            ? await findAddressOf(brokerId, unadvertisedServers, securedContext)
+            : null,
       }
     }
     yield await runStep(context, { step: 'permissions', target }, () => checkPermissions(client, limits))
@@ -199,10 +204,10 @@ function testRegistry(context: TestContext): Promise<TestStep> {
       path: 'subjects',
       signal: context.signal,
     })
-    return counted(subjects.length, 'subject')
+    return formatCount(subjects.length, 'subject')
   })
 }
 
-function counted(count: number, noun: string): string {
+function formatCount(count: number, noun: string): string {
   return `${count.toLocaleString('en')} ${noun}${count === 1 ? '' : 's'}`
 }

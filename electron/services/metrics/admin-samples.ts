@@ -8,16 +8,16 @@ export type Metadata = Awaited<ReturnType<KafkaClient['metadata']>>
 type LogDirs = Awaited<ReturnType<KafkaClient['admin']['describeLogDirs']>>
 export type UntimedEvent = Omit<MetricEvent, 'timeMs'>
 
-/** A sample of the history of groups and topics. */
+/** One round of results from the lag history sampler: group states, lag and record counts. */
 export interface HistorySample {
-  /** Time since the previous sample; 0 without one. */
+  /** Time since the previous sample, or 0 for the first sample. */
   readonly seconds: number
   readonly groups: readonly {
     readonly groupId: string
     readonly state?: string
     readonly members: readonly unknown[]
   }[]
-  /** Partition -1 holds the total for a group or topic. */
+  /** An entry with partition -1 holds the total of a group or topic. */
   readonly samples: readonly {
     readonly groupId: string
     readonly topic: string
@@ -34,7 +34,7 @@ function sample(metric: MetricId, value: number, series: { node?: number; item?:
   return { metric, value, node: String(series.node ?? ''), item: series.item ?? '' }
 }
 
-function add<Key>(counts: Map<Key, number>, key: Key, count = 1): void {
+function increment<Key>(counts: Map<Key, number>, key: Key, count = 1): void {
   counts.set(key, (counts.get(key) ?? 0) + count)
 }
 
@@ -43,11 +43,11 @@ export function metadataSamples({ brokers, topics }: Metadata): Sample[] {
   const leaders = new Map<number, number>()
   const replicas = new Map<number, number>()
   for (const partition of partitions) {
-    if (partition.leaderId >= 0) add(leaders, partition.leaderId)
-    for (const brokerId of partition.replicas) add(replicas, brokerId)
+    if (partition.leaderId >= 0) increment(leaders, partition.leaderId)
+    for (const brokerId of partition.replicas) increment(replicas, brokerId)
   }
   const online = partitions.filter(({ leaderId }) => leaderId >= 0)
-  const fairCount = Math.ceil(online.length / Math.max(1, brokers.length))
+  const evenLeaderCount = Math.ceil(online.length / Math.max(1, brokers.length))
   return [
     sample('brokers', brokers.length),
     sample('partitions', partitions.length),
@@ -59,7 +59,9 @@ export function metadataSamples({ brokers, topics }: Metadata): Sample[] {
     sample('misplaced_leaders', online.filter((one) => one.leaderId !== one.replicas[0]).length),
     sample(
       'leader_skew',
-      fairCount === 0 ? 0 : 100 * (Math.max(fairCount, ...leaders.values()) / fairCount - 1),
+      evenLeaderCount === 0
+        ? 0
+        : 100 * (Math.max(evenLeaderCount, ...leaders.values()) / evenLeaderCount - 1),
     ),
     ...brokers.flatMap(({ brokerId: node }) => [
       sample('leaders', leaders.get(node) ?? 0, { node }),
@@ -68,13 +70,13 @@ export function metadataSamples({ brokers, topics }: Metadata): Sample[] {
   ]
 }
 
-/** The sizes of topics are omitted if a broker has not responded, because they would be too small. */
+/** Returns size metrics. Omits topic sizes if any broker has not responded, because the sums would be incomplete. */
 export function sizeSamples(brokers: LogDirs): Sample[] {
   const readable = brokers.filter(({ error }) => error === null)
   const topics = new Map<string, number>()
   if (readable.length === brokers.length)
     for (const { replicas } of brokers)
-      for (const { topic, sizeBytes } of replicas) add(topics, topic, sizeBytes)
+      for (const { topic, sizeBytes } of replicas) increment(topics, topic, sizeBytes)
   return [
     ...[...topics].map(([item, sizeBytes]) => sample('topic_size', sizeBytes, { item })),
     ...readable.flatMap(({ brokerId: node, replicas, totalBytes, usableBytes }) => [
@@ -96,7 +98,7 @@ export function historySamples(
     ['Stable', 0],
     ['Empty', 0],
   ])
-  for (const { state = 'Unknown' } of groups) add(states, state)
+  for (const { state = 'Unknown' } of groups) increment(states, state)
   const producedByTopic = new Map(topicNames.map((name) => [name, 0]))
   const result = groups.map(({ groupId: item, members }) => sample('group_members', members.length, { item }))
   for (const { groupId: item, topic, partition, lagRecords, consumedCount, producedCount } of samples) {
@@ -114,7 +116,10 @@ export function historySamples(
   return result
 }
 
-/** Returns an event for each broker that left or joined. If there is none, reports the number of leader changes. */
+/**
+ * Returns an event for each broker that left or joined. If the brokers are unchanged, reports the number of leader
+ * changes.
+ */
 export function metadataEvents(before: Metadata, after: Metadata): UntimedEvent[] {
   const onlyIn = (one: Metadata, other: Metadata) =>
     one.brokers.filter(({ brokerId }) => !other.brokers.some((broker) => broker.brokerId === brokerId))

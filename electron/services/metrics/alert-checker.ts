@@ -5,10 +5,13 @@ import { isSelected, type Sample, seriesKey } from './sample.ts'
 
 const MAX_HISTORY = 200
 
-/** An alert ends after this time without samples. A shorter gap does not end it, because the problem may continue. */
+/**
+ * An alert ends after this time without samples. During a shorter gap it keeps firing, because the problem might
+ * persist.
+ */
 const MAX_MISSING_MS = 300_000
 
-interface Progress {
+interface RuleProgress {
   /** When each series crossed the threshold. */
   readonly sinceMs: ReadonlyMap<string, number>
   readonly hasData: boolean
@@ -18,7 +21,7 @@ interface Progress {
 export class AlertChecker {
   /** Newest first. The array is replaced when it changes. */
   history: Alert[]
-  readonly #progress = new Map<string, Progress>()
+  readonly #progress = new Map<string, RuleProgress>()
   #checkedAtMs = 0
 
   constructor(history: Alert[]) {
@@ -35,7 +38,7 @@ export class AlertChecker {
 
   /** Returns the alerts that started or resolved in this check. Omits silenced rules. */
   check(rules: readonly AlertRule[], samples: readonly Sample[], nowMs: number): Alert[] {
-    // A gap between checks does not count towards a rule's `forMs`.
+    // After a pause or a clock change, restart the `forMs` timers of all rules.
     if (nowMs < this.#checkedAtMs || nowMs - this.#checkedAtMs > MAX_PAUSE_MS) this.#progress.clear()
     this.#checkedAtMs = nowMs
     return rules.flatMap((rule) => {
@@ -56,24 +59,26 @@ export class AlertChecker {
     const selected = samples.filter((sample) => isSelected(query, sample))
     const excess = ({ value }: Sample) =>
       rule.comparison === 'above' ? value - rule.threshold : rule.threshold - value
-    const beyond = selected.filter((sample) => excess(sample) > 0).sort((a, b) => excess(b) - excess(a))
+    const breachingSamples = selected
+      .filter((sample) => excess(sample) > 0)
+      .sort((a, b) => excess(b) - excess(a))
     const before = this.#progress.get(id)
-    // Healthy series do not resolve an alert while the series that caused it has no samples.
+    // If the series that triggered the alert has no samples, keep firing, even if all other series are healthy.
     const isCauseMissing =
       before !== undefined &&
       before.sinceMs.size > 0 &&
-      beyond.length === 0 &&
+      breachingSamples.length === 0 &&
       this.#findFiringAlert(id) !== undefined &&
       !selected.some((sample) => before.sinceMs.has(seriesKey(sample)))
     const sinceMs = isCauseMissing
       ? before.sinceMs
-      : new Map(beyond.map(seriesKey).map((key) => [key, before?.sinceMs.get(key) ?? nowMs]))
+      : new Map(breachingSamples.map(seriesKey).map((key) => [key, before?.sinceMs.get(key) ?? nowMs]))
     const hasData = selected.length > 0 && !isCauseMissing
     const lastDataMs = hasData ? nowMs : (before?.lastDataMs ?? nowMs)
     this.#progress.set(id, { sinceMs, hasData, lastDataMs })
     if (nowMs - lastDataMs > MAX_MISSING_MS) this.#end(id, lastDataMs)
-    if (beyond.length === 0) return hasData ? this.#end(id, nowMs) : null
-    const worstSample = beyond.find(
+    if (breachingSamples.length === 0) return hasData ? this.#end(id, nowMs) : null
+    const worstSample = breachingSamples.find(
       (sample) => nowMs - (sinceMs.get(seriesKey(sample)) ?? nowMs) >= rule.forMs,
     )
     if (worstSample === undefined || this.#findFiringAlert(id) !== undefined) return null

@@ -1,4 +1,6 @@
-/** Samples one cluster. A failed source leaves a gap in its own series only. */
+/**
+ * Samples one cluster. If one source (the admin API or an endpoint) fails, only the series from that source get a gap.
+ */
 import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { describeError } from '#broker/base/logger'
@@ -20,19 +22,24 @@ import { readerOf, type Scrape, samplesOf, scrapeOf, sourcesOf } from './scrape.
 
 const ADMIN_TIMEOUT_MS = 4_000
 
-/** DescribeLogDirs lists every replica, so it is sent only with every sixth sample. */
-const SAMPLES_PER_SIZE = 6
+/** DescribeLogDirs lists every replica, so only every sixth sampling round sends it. */
+const ROUNDS_PER_SIZE_CHECK = 6
 
-/** Configs are compared with every third sample. */
-const SAMPLES_PER_CONFIG_CHECK = 3
+/** Every third sampling round checks for config changes. */
+const ROUNDS_PER_CONFIG_CHECK = 3
 
-/** Average number of partitions to describe per sample. Larger clusters refresh their metadata less often. */
-const PARTITIONS_PER_SAMPLE = 10_000
+/** Partition budget for the Metadata request of a sampling round. Clusters with more partitions skip some rounds. */
+const PARTITIONS_PER_ROUND = 10_000
 
-/** How long group and topic samples count as current. Large or slow clusters are sampled less often. */
+/**
+ * How long lag history samples count as current. The limit is long, because large or slow clusters are sampled rarely.
+ */
 const MAX_HISTORY_AGE_MS = 300_000
 
-/** A longer gap means that the app was suspended, the cluster was disconnected, or the clock changed. */
+/**
+ * A longer gap between two samples means that the app was suspended, the cluster was disconnected, or the clock
+ * changed.
+ */
 export const MAX_PAUSE_MS = 3.5 * METRICS_INTERVAL_MS
 
 export interface ClusterSources {
@@ -51,7 +58,7 @@ export class ClusterSampler {
   /** Keyed by node. */
   readonly endpointProblems = new Map<string, string>()
   readonly #sources: ClusterSources
-  /** The latest samples by source, and the keys of those that were stored. */
+  /** The latest samples by source. `keys` identifies the series that were written to the store. */
   readonly #latest = new Map<
     string,
     { readonly timeMs: number; readonly samples: readonly Sample[]; readonly keys: ReadonlySet<string> }
@@ -66,7 +73,9 @@ export class ClusterSampler {
     this.#sources = sources
   }
 
-  /** The latest value of every series, including those that are too small to be stored. */
+  /**
+   * The latest value of every series, including those that are not stored because they are outside the top MAX_ITEMS.
+   */
   get current(): Sample[] {
     if (this.#isPaused) return []
     return [...this.#latest.values()].flatMap(({ samples }) => samples)
@@ -78,7 +87,7 @@ export class ClusterSampler {
       ?.timeMs
   }
 
-  /** The next sample includes these values. */
+  /** Queues lag history values for the next call of `sample`. */
   addHistory(history: HistorySample): void {
     this.#history = history
   }
@@ -110,7 +119,7 @@ export class ClusterSampler {
     return {
       timeMs,
       events,
-      samples: [...newSamples].flatMap(([source, samples]) => this.#replace(source, samples, timeMs)),
+      samples: [...newSamples].flatMap(([source, samples]) => this.#updateLatest(source, samples, timeMs)),
     }
   }
 
@@ -119,7 +128,7 @@ export class ClusterSampler {
     return pauseMs < 0 || pauseMs > MAX_PAUSE_MS
   }
 
-  #replace(source: string, samples: readonly Sample[], timeMs: number): TimedSample[] {
+  #updateLatest(source: string, samples: readonly Sample[], timeMs: number): TimedSample[] {
     const before = this.#latest.get(source)
     const seconds = Math.floor(timeMs / 1_000) - Math.floor((before?.timeMs ?? timeMs) / 1_000)
     const stored = largestItems(samples)
@@ -131,8 +140,11 @@ export class ClusterSampler {
     const newSamples = new Map<string, readonly Sample[]>()
     const partitionCount =
       this.#latest.get('metadata')?.samples.find(({ metric }) => metric === 'partitions')?.value ?? 0
-    const stride = Math.min(SAMPLES_PER_SIZE, 1 + Math.floor(partitionCount / PARTITIONS_PER_SAMPLE))
-    if (this.#round % stride !== 0) return newSamples
+    const roundsPerRefresh = Math.min(
+      ROUNDS_PER_SIZE_CHECK,
+      1 + Math.floor(partitionCount / PARTITIONS_PER_ROUND),
+    )
+    if (this.#round % roundsPerRefresh !== 0) return newSamples
     const options = { signal: this.#sources.signal, timeoutMs: ADMIN_TIMEOUT_MS }
     try {
       const client = this.#sources.client()
@@ -142,10 +154,10 @@ export class ClusterSampler {
       this.clusterProblem = null
       newSamples.set('metadata', metadataSamples(metadata))
       const configEvents =
-        this.#round % SAMPLES_PER_CONFIG_CHECK === 0
+        this.#round % ROUNDS_PER_CONFIG_CHECK === 0
           ? this.#configs.check(metadata, (resources) => client.admin.describeConfigs(resources, options))
           : []
-      if (this.#round % (stride * SAMPLES_PER_SIZE) === 0 || !this.#latest.has('sizes')) {
+      if (this.#round % (roundsPerRefresh * ROUNDS_PER_SIZE_CHECK) === 0 || !this.#latest.has('sizes')) {
         // Some managed clusters do not support this request. Their size metrics stay empty.
         const logDirs = await client.admin
           .describeLogDirs(

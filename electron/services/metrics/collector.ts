@@ -13,10 +13,10 @@ import type { MetricStore } from './metric-store.ts'
 import { MetricsSettings } from './metrics-settings.ts'
 
 /** Samples are summarized every hour. The first run starts sooner, because many sessions are short. */
-const TIDY_INTERVAL_MS = 3_600_000
-const FIRST_TIDY_MS = 300_000
+const CLEANUP_INTERVAL_MS = 3_600_000
+const FIRST_CLEANUP_DELAY_MS = 300_000
 
-/** Rates over a shorter interval would be imprecise. */
+/** Minimum time between two samples. Rates over a shorter interval would be imprecise. */
 const MIN_INTERVAL_MS = 2_000
 
 export interface CollectorOptions {
@@ -71,8 +71,8 @@ export class Collector {
       clock.every(METRICS_INTERVAL_MS, () => {
         for (const id of connections.connectedIds()) void this.sample(id)
       }),
-      clock.after(FIRST_TIDY_MS, tidy),
-      clock.every(TIDY_INTERVAL_MS, tidy),
+      clock.after(FIRST_CLEANUP_DELAY_MS, tidy),
+      clock.every(CLEANUP_INTERVAL_MS, tidy),
     ]
   }
 
@@ -126,7 +126,7 @@ export class Collector {
   async dispose(): Promise<void> {
     for (const cancel of this.#cancelTimers) cancel()
     this.#abort.abort()
-    await Promise.all(this.#pendingSamples.values()) // one for each connection
+    await Promise.all(this.#pendingSamples.values()) // bounded: one promise per connection
   }
 
   async #sample(id: ConnectionId): Promise<void> {

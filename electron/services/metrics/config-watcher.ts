@@ -1,4 +1,7 @@
-/** Finds config changes by any client. Kafka does not announce them, so the watcher compares the results of DescribeConfigs. */
+/**
+ * Detects config changes, whichever client made them. Kafka does not announce them, so the watcher compares the results
+ * of DescribeConfigs.
+ */
 import { dynamicConfigsOf, type KafkaClient } from '#broker'
 import type { Metadata, UntimedEvent } from './admin-samples.ts'
 
@@ -9,8 +12,8 @@ type Values = ReadonlyMap<string, string | null>
 
 export class ConfigWatcher {
   /**
-   * The last known configs, keyed by resource label. Null if access was denied: further requests would fill the audit
-   * log of the cluster.
+   * The last known configs, keyed by resource label. The value is null if access was denied. Such a resource is not
+   * requested again, because the denials would fill the cluster's audit log.
    */
   readonly #configsByLabel = new Map<string, Values | null>()
   #position = 0
@@ -32,7 +35,7 @@ export class ConfigWatcher {
     const resources = all
       .slice(start, this.#position)
       .filter((one) => this.#configsByLabel.get(labelOf(one)) !== null)
-    const results = await describe(resources).catch(() => []) // a later check finds the change
+    const results = await describe(resources).catch(() => []) // a later check will detect any change
     const changedLabels = new Set<string>()
     const changedNames = new Set<string>()
     for (const result of results) {

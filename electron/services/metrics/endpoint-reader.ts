@@ -9,9 +9,12 @@ export interface Endpoint extends MetricsEndpoint {
 
 /** Reads one endpoint. All methods reject with AppError broker-error. */
 export interface EndpointReader {
-  /** Reads raw attribute values. The sources are keyed by metric id. A series can occur several times. */
+  /**
+   * Reads raw attribute values. The sources are keyed by metric id. The result has one sample per matching MBean, so a
+   * series can occur several times.
+   */
   read(sources: ReadonlyMap<string, MBeanSource>): Promise<readonly Sample[]>
   names(): Promise<readonly string[]>
-  /** Empty if the MBean does not exist. */
+  /** Returns the attributes of an MBean, or an empty list if it does not exist. */
   attributes(mbean: string): Promise<readonly (readonly [string, unknown])[]>
 }

@@ -8,7 +8,7 @@ const TIMEOUT_MS = 8_000
 export interface TextRequest {
   readonly url: string
   readonly authorization?: string | null
-  /** The body of a POST request. Default: a GET request. */
+  /** The JSON body to POST. If it is omitted, the request is a GET. */
   readonly json?: object
   readonly maxBytes: number
   readonly signal: AbortSignal

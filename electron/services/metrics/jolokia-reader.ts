@@ -18,7 +18,7 @@ const JSON_VALUES = /"[^"\\]*(?:\\.[^"\\]*)*"|(-?\d{16,})(?![\d.eE])|[-\d.eE+]+/
 export function jolokiaReader(endpoint: Endpoint, signal: AbortSignal): EndpointReader {
   const send = async (requests: readonly object[], { isExact } = { isExact: false }) => {
     const url = new URL(endpoint.url)
-    if (!url.pathname.endsWith('/')) url.pathname += '/' // the JVM agent requires it
+    if (!url.pathname.endsWith('/')) url.pathname += '/' // the JVM agent needs a trailing slash
     let text = ''
     await requestText(
       { ...endpoint, url: url.href, json: requests, maxBytes: MAX_RESPONSE_BYTES, signal },
@@ -47,7 +47,8 @@ export function jolokiaReader(endpoint: Endpoint, signal: AbortSignal): Endpoint
       const attributesByMBean = new Map<string, string[]>()
       for (const { mbean, attribute } of sources.values())
         attributesByMBean.set(mbean, [...(attributesByMBean.get(mbean) ?? []), attribute])
-      // A dot can be part of an attribute name or select a field of composite data, so read the whole MBean.
+      // A dot can be part of an attribute name or select a field of composite data, so read all attributes of the MBean
+      // if a name contains one.
       const values = await send(
         [...attributesByMBean].map(([mbean, attribute]) => ({
           ...read,

@@ -1,9 +1,9 @@
 /**
- * Stores samples in DuckDB: all samples for 7 days, and one summary per 10 minutes for 90 days. DuckDB also
- * down-samples, in its own threads. Times are seconds since 1970.
+ * Stores samples in DuckDB: all samples for 7 days, and one summary per 10 minutes for 90 days. Downsampling runs in
+ * SQL, on DuckDB's threads. Times are seconds since 1970.
  *
- * New samples are in `metric_samples`. `tidy` adds their summaries to `metric_summaries`, and moves them to `metric_details`.
- * Charts of a day or more therefore do not read the details.
+ * New samples are in `metric_samples`. `tidy` summarizes them into `metric_summaries`, and moves the raw samples to
+ * `metric_details`. Charts that span a day or more can therefore skip `metric_details`.
  */
 import { AppError } from '#contract/errors'
 import { METRICS_INTERVAL_MS, type MetricEvent, type MetricLines, type MetricQuery } from '#contract/metrics'
@@ -54,7 +54,10 @@ interface StoredSeries extends Omit<Sample, 'value'> {
   readonly connection: string
 }
 
-/** The start is a multiple of the step, so that points keep their values when the range moves. @throws AppError invalid-input. */
+/**
+ * Divides a range into buckets. The start is aligned to the step, so that bucket values stay the same when the range
+ * slides. @throws AppError invalid-input.
+ */
 export function gridOf({ fromMs, toMs }: Range): Grid {
   if (toMs <= fromMs || fromMs < 0) throw new AppError('invalid-input', 'The range must end after its start.')
   const unitMs = toMs - fromMs >= DAY_S * 1_000 ? SUMMARY_S * 1_000 : METRICS_INTERVAL_MS
@@ -104,7 +107,7 @@ export class MetricStore {
       const time = Math.floor(batch.timeMs / 1_000)
       const rows = batch.samples.flatMap((sample) => {
         const id = seriesByKey.get(keyOf(sample))?.id
-        // Values with few decimals compress well.
+        // Round to three decimals, so that DuckDB compresses the values better.
         return id === undefined
           ? []
           : [[time, sample.seconds, id, Math.round(sample.value * 1_000) / 1_000] as const]
@@ -137,7 +140,11 @@ export class MetricStore {
     if (ids.length === 0) return { lines: [], lineCount: 0 }
     const { combine, unit } = definitionOf(query.metric)
     const worstValueSql = combine === 'min' ? 'min(low)' : 'max(high)'
-    const points = await this.#points({ fromS, toS: fromS + count * stepS, needsDetails: stepS < SUMMARY_S })
+    const points = await this.#pointsSubquery({
+      fromS,
+      toS: fromS + count * stepS,
+      needsDetails: stepS < SUMMARY_S,
+    })
     const rows = await this.#database.scan(
       `WITH buckets AS (
          SELECT series, (time::BIGINT - ${fromS}) // ${stepS} AS index, min(time::BIGINT - seconds) AS since,
@@ -160,9 +167,10 @@ export class MetricStore {
     for (const { name, index, since, value } of rows) {
       const values = lines.get(String(name)) ?? Array.from({ length: count }, () => null)
       lines.set(String(name), values)
-      // A sample also fills the empty points since the previous sample. All other empty points are gaps.
+      // A sample covers the time since the previous sample, so it also fills the buckets in between. Buckets that stay
+      // empty are gaps.
       const first = Math.max(0, Math.min(Number(index), Math.floor((Number(since) - fromS) / stepS) + 1))
-      for (let place = first; place <= Number(index); place += 1) values[place] ??= Number(value)
+      for (let bucket = first; bucket <= Number(index); bucket += 1) values[bucket] ??= Number(value)
     }
     return {
       lines: [...lines].map(([name, values]) => ({ name, values })),
@@ -170,9 +178,9 @@ export class MetricStore {
     }
   }
 
-  /** The samples of all series. If there are too many, returns the mean of each step. */
+  /** Returns the samples of all series. Above MAX_TABLE_ROWS, it averages them over intervals of `stepMs`. */
   async samples(connection: ConnectionId, { fromMs, toMs }: Range) {
-    const points = await this.#points({
+    const points = await this.#pointsSubquery({
       fromS: Math.floor(fromMs / 1_000),
       toS: Math.ceil(toMs / 1_000) + 1,
       needsDetails: true,
@@ -220,20 +228,20 @@ export class MetricStore {
     return this.#write(async () => {
       const run = (sql: string) => this.#database.run(sql)
       const nowS = Math.floor(nowMs / 1_000)
-      const complete = `FROM metric_samples WHERE time < ${Math.floor(nowS / SUMMARY_S) * SUMMARY_S}`
+      const completePeriodsSql = `FROM metric_samples WHERE time < ${Math.floor(nowS / SUMMARY_S) * SUMMARY_S}`
       // After a crash between these statements, some rows exist twice. This does not change the charts.
       await run(`INSERT INTO metric_summaries
         SELECT max(time), max(time) - min(time::BIGINT - seconds), series, round(avg(value), 3), min(value), max(value)
-        ${complete} GROUP BY series, time // ${SUMMARY_S} ORDER BY 1, 3`)
-      await run(`INSERT INTO metric_details ${complete}`)
+        ${completePeriodsSql} GROUP BY series, time // ${SUMMARY_S} ORDER BY 1, 3`)
+      await run(`INSERT INTO metric_details ${completePeriodsSql}`)
       this.#timeBounds = null
-      await run(`DELETE ${complete}`)
+      await run(`DELETE ${completePeriodsSql}`)
       const detailS = Math.max(
         Math.floor((nowS - FULL_DETAIL_S) / SUMMARY_S) * SUMMARY_S,
-        await this.#startWithinLimit('details'),
+        await this.#cutoffForRowLimit('details'),
       )
       await run(`DELETE FROM metric_details WHERE time < ${detailS}`)
-      const startS = Math.max(nowS - RETENTION_S, await this.#startWithinLimit('summaries'))
+      const startS = Math.max(nowS - RETENTION_S, await this.#cutoffForRowLimit('summaries'))
       for (const table of ['summaries', 'events'])
         await run(`DELETE FROM metric_${table} WHERE time < ${startS}`)
       await run(
@@ -245,7 +253,7 @@ export class MetricStore {
   }
 
   /** Returns a subquery for the range [fromS, toS). It uses summaries where raw samples are deleted or not needed. */
-  async #points({
+  async #pointsSubquery({
     fromS,
     toS,
     needsDetails,
@@ -272,7 +280,7 @@ export class MetricStore {
   }
 
   /** Returns the cut-off time that keeps a table within its row limit. */
-  async #startWithinLimit(table: 'details' | 'summaries'): Promise<number> {
+  async #cutoffForRowLimit(table: 'details' | 'summaries'): Promise<number> {
     const [row] = await this.#database.scan(
       `SELECT max(period + 1)::DOUBLE AS start FROM (
          SELECT period, sum(count(*)) OVER (ORDER BY period DESC) AS total
@@ -282,7 +290,10 @@ export class MetricStore {
     return Number(row?.['start'] ?? 0) * SUMMARY_S
   }
 
-  /** Runs writes one after another, so that `tidy` does not delete a new series. Each connection has at most one write. */
+  /**
+   * Serializes writes, so that `tidy` cannot delete a new series before its first sample is written. The queue is
+   * bounded, because each connection has at most one pending write.
+   */
   #write(task: () => Promise<void>): Promise<void> {
     const result = this.#lastWrite.then(task)
     this.#lastWrite = this.#clearCachesOnError(result).catch(() => {}) // the caller receives the error
@@ -308,7 +319,7 @@ export class MetricStore {
     return this.#clearCachesOnError(this.#series)
   }
 
-  /** The caches contain promises. Without this, a failed query would also fail all later reads. */
+  /** Clears the cached promises if a query fails. A cached rejection would otherwise fail all later reads. */
   async #clearCachesOnError<T>(query: Promise<T>): Promise<T> {
     try {
       return await query

@@ -37,7 +37,8 @@ export function createMetricsService(collector: Collector, activity: AppServices
       for (const query of queries) {
         const values = current.filter((sample) => isSelected(query, sample)).map(({ value }) => value)
         const { lines, lineCount } = await store.lines(connectionId, query, { ...grid, signal })
-        // Sizes and groups are not read with every sample. The time since their last reading is not a gap.
+        // Size and group metrics are not read in every sampling round. Extend their last value, so that the chart shows
+        // no gap.
         const indexOf = (timeMs: number) => Math.floor((timeMs / 1_000 - grid.fromS) / grid.stepS)
         const readIndex = indexOf(sampler.readAtMs(query.metric) ?? 0)
         for (const { values: points } of lines) {
@@ -108,7 +109,7 @@ function endpointMethods(
   const { settings, options } = collector
   const readerFor = async (id: ConnectionId, node: string, signal: AbortSignal) => {
     const endpoint = (await collector.endpointsOf(id)).find((one) => one.node === node)
-    if (endpoint === undefined) throw new AppError('not-found', `Node ${node} has no metrics address.`)
+    if (endpoint === undefined) throw new AppError('not-found', `Node ${node} has no metrics endpoint.`)
     return readerOf(endpoint, signal)
   }
   const otherEndpoints = (id: ConnectionId, node: string) =>
@@ -134,7 +135,7 @@ function endpointMethods(
     },
     addEndpoint: async ({ connectionId, endpoint, login }, { signal }) => {
       if (connectionId === LOCAL_CONNECTION_ID)
-        throw new AppError('invalid-input', 'The local cluster has its own metrics addresses.')
+        throw new AppError('invalid-input', 'The local cluster has its own metrics endpoints.')
       const authorization = login && basicAuthorization(login.user, login.password)
       const samples = await readerOf({ ...endpoint, authorization }, signal).read(sourcesOf([]))
       if (samples.length === 0)

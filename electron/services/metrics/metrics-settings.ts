@@ -47,7 +47,7 @@ export function defaultRules(id: ConnectionId): AlertRule[] {
     rule('handler_idle', 'Busy request handlers', { comparison: 'below', threshold: 30, forMs: 300_000 }),
     rule('request_time_p99', 'Slow produce requests', { item: 'Produce', threshold: 1_000, forMs: 300_000 }),
     rule('late_transactions', 'Hanging transactions'),
-    // The local cluster shares its disk with all other files of the user.
+    // Disabled for the local cluster, because its disk usage mostly reflects the user's other files.
     rule('disk_used', 'Disk almost full', {
       threshold: 85,
       forMs: 300_000,

@@ -17,7 +17,10 @@ const MAX_RESPONSE_BYTES = 64 * MIB
 const MAX_LINE_CHARS = 4_096
 const MAX_SERIES = 200_000
 
-/** The MBean browser shows a series as `prometheus:type=NAME,label=value`. A label `type` becomes `_type`. */
+/**
+ * The MBean browser shows a series as `prometheus:type=NAME,label=value`. A label named `type` is renamed to `_type` to
+ * avoid a clash.
+ */
 const DOMAIN = 'prometheus'
 
 /**
@@ -43,12 +46,12 @@ export function prometheusReader(endpoint: Endpoint, signal: AbortSignal): Endpo
     isWanted: (name: string) => boolean,
     visit: (series: PrometheusSeries, value: string) => void,
   ) => {
-    let rest = ''
+    let partialLine = ''
     let hasSamples = false
     let count = 0
     const onText = (text: string) => {
-      const lines = (rest + text).split('\n')
-      rest = (lines.pop() ?? '').slice(0, MAX_LINE_CHARS)
+      const lines = (partialLine + text).split('\n')
+      partialLine = (lines.pop() ?? '').slice(0, MAX_LINE_CHARS)
       for (const line of lines) {
         const [, name, labels = '', value = ''] =
           /^([a-zA-Z_:][\w:]*)(\{.*\})? +([-+.\d]\S*|NaN)/.exec(line) ?? []

@@ -1,4 +1,4 @@
-/** Converts queries and alert rules for Prometheus. */
+/** Converts metric queries to PromQL, and alert rules to a Prometheus rule file. */
 import type { AlertRule, MetricQuery } from '#contract/metrics'
 import { selectorOf } from './prometheus-reader.ts'
 import { definitionOf } from './sample.ts'

@@ -10,7 +10,7 @@ export interface Sample {
   readonly value: number
 }
 
-/** Maximum number of topics, groups or APIs that a sample stores per metric and node. */
+/** Maximum number of topics, groups or APIs whose values are stored per metric and node in one sampling round. */
 export const MAX_ITEMS = 100
 
 export function seriesKey({ metric, node, item }: Omit<Sample, 'value'>): string {

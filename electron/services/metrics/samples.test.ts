@@ -13,8 +13,8 @@ const after10s = (before: Sample[], after: Sample[]) =>
   samplesOf(scrapeOf(before, 0), scrapeOf(after, 10_000))
 const RULES = defaultRules(LOCAL_CONNECTION_ID)
 
-describe('samples of an endpoint', () => {
-  it('convert a counter to a rate, with a gap after its start and after a reset', () => {
+describe('samplesOf and largestItems', () => {
+  it('convert a counter to a rate, except in the first scrape and after a reset', () => {
     expect(after10s([sample('bytes_in', 100)], [sample('bytes_in', 600)])).toEqual([sample('bytes_in', 50)])
     expect(after10s([sample('bytes_in', 900)], [sample('bytes_in', 600)])).toEqual([])
     expect(after10s([], [sample('bytes_in', 600), sample('heap_used', Number.NaN)])).toEqual([])
@@ -32,7 +32,7 @@ describe('samples of an endpoint', () => {
     expect(after10s(readings, readings)).toEqual([sample('requests', 0, 'Produce')])
   })
 
-  it('keep the largest of a thousand topics', () => {
+  it('keep only the largest MAX_ITEMS of 1,000 topics', () => {
     const kept = largestItems(
       Array.from({ length: 1_000 }, (_, index) => sample('topic_size', index, `t${index}`)),
     )
@@ -60,7 +60,7 @@ describe('a rule with a duration of 20 seconds', () => {
     expect(run([1, 0, 1, 1, 1, 1, null, 1, 0]).counts).toEqual([0, 0, 0, 0, 1, 0, 0, 0, 1])
   })
 
-  it.each([3_600_000, -3_600_000])('does not count a clock jump of %d ms', (stepMs) => {
+  it.each([3_600_000, -3_600_000])('does not fire because of a clock jump of %d ms', (stepMs) => {
     expect(run([1, 1, 1], { stepMs }).history).toEqual([])
   })
 
@@ -81,7 +81,7 @@ describe('a rule with a duration of 20 seconds', () => {
 })
 
 describe('PromQL', () => {
-  it('does not add topics to the total of a broker', () => {
+  it('selects only the broker total, so that per-topic series are not counted twice', () => {
     expect(promqlOf({ metric: 'bytes_in', by: 'node' })).toBe(
       'sum by (instance) (rate(kafka_server_brokertopicmetrics_bytesin_total{topic=""}[1m]))',
     )
@@ -95,7 +95,7 @@ describe('PromQL', () => {
   })
 })
 
-it('marks a series of the same action with one event', () => {
+it('merges consecutive changes with the same action into one event', () => {
   const changes = [0, 5, 9_000, 60_000].map((timeMs) => ({
     timeMs,
     action: 'Create ACL',

@@ -1,13 +1,13 @@
-/** Converts the attributes of an endpoint to samples: counters become rates. */
+/** Converts the raw attribute values that were read from an endpoint to samples. Counters become rates. */
 import { type MBeanSource, METRICS, metricDefinitionOf } from '#contract/metric-catalog'
 import type { Endpoint, EndpointReader } from './endpoint-reader.ts'
 import { jolokiaReader } from './jolokia-reader.ts'
 import { prometheusReader } from './prometheus-reader.ts'
 import { definitionOf, type Sample, seriesKey } from './sample.ts'
 
-/** The attributes of an endpoint at one time. */
+/** The raw attribute values from one read of an endpoint. */
 export interface Scrape {
-  /** Monotonic, so that a change of the clock does not change rates. */
+  /** A monotonic time, so that a system clock change does not distort rates. */
   readonly atMs: number
   /** Keyed by `seriesKey`. */
   readonly readings: ReadonlyMap<string, Sample>
@@ -41,7 +41,7 @@ export function scrapeOf(samples: readonly Sample[], atMs: number): Scrape {
   return { atMs, readings }
 }
 
-/** A counter has no sample in the first scrape, or after a reset. */
+/** Computes samples from two consecutive scrapes. A counter yields no rate in the first scrape or after a reset. */
 export function samplesOf(previous: Scrape | undefined, current: Scrape): Sample[] {
   const seconds = (current.atMs - (previous?.atMs ?? current.atMs)) / 1_000
   const previousKeys = new Set(
@@ -50,14 +50,14 @@ export function samplesOf(previous: Scrape | undefined, current: Scrape): Sample
   const rateOf = (series: Omit<Sample, 'value'>) => {
     if (seconds <= 0 || !previousKeys.has(seriesKey({ ...series, item: '' }))) return null
     const key = seriesKey(series)
-    // Kafka creates the MBean for a topic or error code only when it first counts something.
+    // Treat a missing previous value as 0, because Kafka creates the MBean of a topic or error code on its first event.
     const increase = (current.readings.get(key)?.value ?? 0) - (previous?.readings.get(key)?.value ?? 0)
     return increase < 0 ? null : increase / seconds
   }
   return [...current.readings.values()].flatMap((reading) => {
     const { source, unit } = definitionOf(reading.metric)
     if (reading.item === source?.ignoredItem) return []
-    // The percentiles of an API without requests are outdated.
+    // Skip the percentiles of an API that had no requests since the previous scrape, because they are stale.
     if (source?.itemKey === 'request' && !source.isCounter && !rateOf({ ...reading, metric: 'requests' }))
       return []
     const value = source?.isCounter ? rateOf(reading) : reading.value

@@ -18,17 +18,17 @@ import { FilterBox } from '../../ui/filter-box.tsx'
 import { Segmented } from '../../ui/segmented.tsx'
 import { StatusScope } from '../../ui/slots.tsx'
 import { type AclRow, matchingAclRows, toAclRows } from './acl-row.ts'
-import { AskBar } from './ask-bar.tsx'
 import { aclColumns } from './columns.tsx'
 import { DecisionSteps } from './decision-steps.tsx'
 import { DeleteDialog } from './delete-dialog.tsx'
 import { AclMatrix } from './matrix/acl-matrix.tsx'
-import { EMPTY_QUESTION, questionOf, toQuestion } from './question.ts'
+import { checkFormFromAcl, EMPTY_CHECK_FORM, parseCheckForm } from './permission-check.ts'
+import { PermissionCheckBar } from './permission-check-bar.tsx'
 import { reversalOf } from './reversal.ts'
 import { ReversalButton } from './reversal-button.tsx'
 import { SelectionActions } from './selection-actions.tsx'
 
-const ASK_DELAY_MS = 200
+const CHECK_DEBOUNCE_MS = 200
 const NO_ACLS: readonly Acl[] = []
 const NO_SELECTION: ReadonlySet<string> = new Set()
 
@@ -46,15 +46,15 @@ export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListP
   const [order, setOrder] = usePageState<keyof typeof aclColumns>('order', 'principal')
   const [filter, setFilter] = useFilterText()
   const [selected, setSelected] = usePageState('selected', NO_SELECTION)
-  const [deleted, setDeleted] = useState(NO_ACLS)
-  const [draft, setDraft] = usePageState('question', EMPTY_QUESTION)
-  const [asked] = useDebouncedValue(draft, ASK_DELAY_MS)
-  const question = toQuestion(asked)
-  const ask = useQuery({
+  const [aclsToDelete, setAclsToDelete] = useState(NO_ACLS)
+  const [draft, setDraft] = usePageState('question', EMPTY_CHECK_FORM)
+  const [debouncedDraft] = useDebouncedValue(draft, CHECK_DEBOUNCE_MS)
+  const question = parseCheckForm(debouncedDraft)
+  const checkQuery = useQuery({
     ...aclQueries.ask(useClient(), useConnectionId(), question),
     placeholderData: (before) => before,
   })
-  const result = question === null ? undefined : ask.data
+  const result = question === null ? undefined : checkQuery.data
   const { readOnlyReason } = useGuardedAction()
   const table = useRef<DataTableHandle>(null)
   const all = useMemo(() => toAclRows(acls ?? NO_ACLS), [acls])
@@ -64,18 +64,18 @@ export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListP
 
   return (
     <>
-      <AskBar
+      <PermissionCheckBar
         draft={draft}
         onChange={setDraft}
         principals={principals}
         result={result}
-        problem={question !== null && ask.isError ? errorMessage(ask.error) : null}
+        problem={question !== null && checkQuery.isError ? errorMessage(checkQuery.error) : null}
       >
         <ReversalButton reversal={reversal} />
-      </AskBar>
+      </PermissionCheckBar>
       <div className="acl-panes">
         {isMatrix && listing !== undefined && listing.acls.length > 0 ? (
-          <AclMatrix listing={listing} draft={draft} onAsk={setDraft} onDelete={setDeleted} />
+          <AclMatrix listing={listing} draft={draft} onAsk={setDraft} onDelete={setAclsToDelete} />
         ) : (
           <div className="acl-table">
             <div className="list-head">
@@ -101,7 +101,7 @@ export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListP
                 ) : (
                   <SelectionActions
                     acls={selectedAcls}
-                    onDelete={() => setDeleted(selectedAcls)}
+                    onDelete={() => setAclsToDelete(selectedAcls)}
                     onClear={() => setSelected(NO_SELECTION)}
                   />
                 )}
@@ -118,12 +118,12 @@ export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListP
               defaultSort={{ columnId: order, isDescending: false }}
               isLoading={acls === undefined}
               empty={<NoAcls isFiltered={filter !== ''} onClear={() => setFilter('')} />}
-              onOpen={(row) => setDraft(questionOf(row.acls[0]))}
+              onOpen={(row) => setDraft(checkFormFromAcl(row.acls[0]))}
               rowMenu={(row) => [
                 {
                   id: 'ask',
                   label: 'Check this permission',
-                  onSelect: () => setDraft(questionOf(row.acls[0])),
+                  onSelect: () => setDraft(checkFormFromAcl(row.acls[0])),
                 },
                 'divider',
                 {
@@ -131,7 +131,7 @@ export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListP
                   label: 'Delete…',
                   isDanger: true,
                   disabledReason: readOnlyReason,
-                  onSelect: () => setDeleted(row.acls),
+                  onSelect: () => setAclsToDelete(row.acls),
                 },
               ]}
               selection={{ selected, onChange: setSelected }}
@@ -140,11 +140,13 @@ export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListP
         )}
         {result !== undefined && <DecisionSteps {...result} acls={acls ?? NO_ACLS} reversal={reversal} />}
       </div>
-      {updatedAtMs > 0 && <Scope shown={isMatrix ? all : rows} all={all} updatedAtMs={updatedAtMs} />}
-      {deleted.length > 0 && (
+      {updatedAtMs > 0 && (
+        <StatusBarSummary shown={isMatrix ? all : rows} all={all} updatedAtMs={updatedAtMs} />
+      )}
+      {aclsToDelete.length > 0 && (
         <DeleteDialog
-          acls={deleted}
-          onClose={() => setDeleted(NO_ACLS)}
+          acls={aclsToDelete}
+          onClose={() => setAclsToDelete(NO_ACLS)}
           onDeleted={() => setSelected(NO_SELECTION)}
         />
       )}
@@ -152,7 +154,7 @@ export function AclList({ listing, isMatrix, principals, updatedAtMs }: AclListP
   )
 }
 
-function Scope(props: {
+function StatusBarSummary(props: {
   readonly shown: readonly AclRow[]
   readonly all: readonly AclRow[]
   readonly updatedAtMs: number

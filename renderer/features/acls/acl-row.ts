@@ -15,7 +15,7 @@ export function toAclRows(acls: readonly Acl[]): readonly AclRow[] {
     if (row === undefined) rows.set(key, [acl])
     else row.push(acl)
   }
-  return [...rows].map(([key, ofRow]) => ({ key, acls: ofRow }))
+  return [...rows].map(([key, rowAcls]) => ({ key, acls: rowAcls }))
 }
 
 export function operationsText({ acls }: AclRow): string {

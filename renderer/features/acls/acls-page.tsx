@@ -114,7 +114,7 @@ function AclsSummary(props: { readonly listing: ListedAcls; readonly principalCo
         {formatInteger(props.principalCount)}
       </Figure>
       {unknownCount > 0 && (
-        <span title="A later release of Kafka has these operations or types of resources.">
+        <span title="These ACLs use operations or resource types from a newer Kafka release.">
           {formatInteger(unknownCount)} not shown
         </span>
       )}

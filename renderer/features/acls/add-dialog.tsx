@@ -27,12 +27,12 @@ export function AddDialog({ existing, principals, onClose }: AddDialogProps) {
   const [principal, setPrincipal] = useState('')
   const [host, setHost] = useState('')
   const [texts, setTexts] = useState<Readonly<Record<string, string>>>({})
-  const [single, setSingle] = useState<RuleDraft>(EMPTY_RULE)
+  const [singleRule, setSingleRule] = useState<RuleDraft>(EMPTY_RULE)
   const template = TEMPLATES.find(({ id }) => id === kind)
   const textOf = (fieldId: string) => texts[fieldId] ?? ''
-  const selectedRules = template === undefined ? toRules(single) : template.rulesFor(textOf)
+  const selectedRules = template === undefined ? toRules(singleRule) : template.rulesFor(textOf)
   const missing = template?.fields.find(({ id, isRequired }) => isRequired && textOf(id).trim() === '')
-  const permission = template === undefined ? single.permission : 'ALLOW'
+  const permission = template === undefined ? singleRule.permission : 'ALLOW'
   const existingKeys = new Set(existing.map(aclKey))
   const acls = selectedRules.map(
     (rule): Acl => ({
@@ -42,13 +42,13 @@ export function AddDialog({ existing, principals, onClose }: AddDialogProps) {
       permission,
     }),
   )
-  const added = acls.filter((acl) => !existingKeys.has(aclKey(acl)))
-  const problem = problemOf({ principal, missing: missing?.label, acls, added })
+  const newAcls = acls.filter((acl) => !existingKeys.has(aclKey(acl)))
+  const problem = problemOf({ principal, missing: missing?.label, acls, added: newAcls })
   return (
     <ChangeDialog
       title="Add ACLs"
-      confirmLabel={added.length === 0 ? 'Add' : `Add ${plural(added.length, 'ACL')}`}
-      changes={problem !== null ? [] : added.map((acl) => ({ type: 'createAcl', acl }))}
+      confirmLabel={newAcls.length === 0 ? 'Add' : `Add ${plural(newAcls.length, 'ACL')}`}
+      changes={problem !== null ? [] : newAcls.map((acl) => ({ type: 'createAcl', acl }))}
       problem={problem}
       onClose={onClose}
     >
@@ -70,7 +70,7 @@ export function AddDialog({ existing, principals, onClose }: AddDialogProps) {
         onChange={setPrincipal}
       />
       {template === undefined ? (
-        <SingleRuleFields draft={single} onChange={setSingle} />
+        <SingleRuleFields draft={singleRule} onChange={setSingleRule} />
       ) : (
         <TemplateFields
           template={template}

@@ -4,7 +4,7 @@ import { commandConfigOf, shellCommand } from '#contract/shell-command'
 import { useConnection } from '../../domain/connection-context.tsx'
 import { StateDot } from '../../ui/badge.tsx'
 import { CopyButton } from '../../ui/copy-button.tsx'
-import { readableGroups, stepsOf } from './question.ts'
+import { readableGroups, stepsOf } from './permission-check.ts'
 import type { Reversal } from './reversal.ts'
 
 const MAX_LISTED_GROUPS = 3
@@ -16,7 +16,7 @@ interface DecisionStepsProps {
   readonly reversal: Reversal | null
 }
 
-/** Shows the steps of a decision and marks the deciding step. */
+/** Shows the authorizer's checks in order, and highlights the one that allows or denies the access. */
 export function DecisionSteps({ question, answer, acls, reversal }: DecisionStepsProps) {
   const isConsumer = question.resourceType === 'TOPIC' && question.operation === 'READ' && !answer.isSuperUser
   return (
@@ -37,15 +37,21 @@ export function DecisionSteps({ question, answer, acls, reversal }: DecisionStep
         })}
       </ol>
       {isConsumer && (
-        <ConsumerNeeds groups={readableGroups(acls, question)} isOpen={answer.allowsWithoutAcl === true} />
+        <ReadableGroups groups={readableGroups(acls, question)} isOpen={answer.allowsWithoutAcl === true} />
       )}
-      {reversal !== null && <Command {...reversal} />}
+      {reversal !== null && <CliCommand {...reversal} />}
     </aside>
   )
 }
 
-/** `isOpen` is true if everybody may use groups without ACLs. */
-function ConsumerNeeds({ groups, isOpen }: { readonly groups: readonly string[]; readonly isOpen: boolean }) {
+/** Lists the groups that the principal may read. `isOpen` is the value of allow.everyone.if.no.acl.found. */
+function ReadableGroups({
+  groups,
+  isOpen,
+}: {
+  readonly groups: readonly string[]
+  readonly isOpen: boolean
+}) {
   const names = isOpen ? [...groups, 'groups without ACLs'] : groups
   const more = names.length > MAX_LISTED_GROUPS ? ` and ${names.length - MAX_LISTED_GROUPS} more` : ''
   return (
@@ -60,7 +66,7 @@ function ConsumerNeeds({ groups, isOpen }: { readonly groups: readonly string[];
   )
 }
 
-function Command({ type, acl }: Reversal) {
+function CliCommand({ type, acl }: Reversal) {
   const { profile } = useConnection()
   const isCreation = type === 'createAcl'
   const [tool = '', ...options] = aclCommand(isCreation ? '--add' : '--remove', acl)

@@ -11,7 +11,7 @@ export interface DeleteDialogProps {
 
 export function DeleteDialog({ acls, onClose, onDeleted }: DeleteDialogProps) {
   const what = acls.length === 1 ? 'ACL' : plural(acls.length, 'ACL')
-  const allows = acls.some(({ permission }) => permission === 'ALLOW')
+  const hasAllowAcl = acls.some(({ permission }) => permission === 'ALLOW')
   return (
     <ChangeDialog
       title={`Delete ${what}`}
@@ -21,9 +21,9 @@ export function DeleteDialog({ acls, onClose, onDeleted }: DeleteDialogProps) {
       onDone={onDeleted}
     >
       <p className="secondary">
-        {allows
+        {hasAllowAcl
           ? 'Clients that need these permissions fail immediately.'
-          : 'ACLs that allow these operations apply again.'}{' '}
+          : 'Matching Allow ACLs take effect again.'}{' '}
         You can undo the deletion.
       </p>
       <AclPreview label="ACLs to delete" acls={acls} />

@@ -3,7 +3,7 @@ import { IconButton } from '../../ui/button.tsx'
 import type { Column } from '../../ui/data-table/columns.ts'
 import { MenuButton, type MenuEntry } from '../../ui/menu.tsx'
 
-/** A button for the menu of a row. Users and quotas have no page that shows their actions. */
+/** A column with a menu button in each row. Users and quotas need it, because they have no detail page with actions. */
 export function menuColumn<Row>(
   nameOf: (row: Row) => string,
   menuOf: (row: Row) => readonly MenuEntry[],

@@ -7,7 +7,7 @@ import { SelectField } from '../../ui/select-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 
 export interface PasswordDialogProps {
-  /** Null adds a user. */
+  /** The user whose password changes, or null to add a user. */
   readonly user: ScramUser | null
   /** The existing users. */
   readonly users: readonly ScramUser[]

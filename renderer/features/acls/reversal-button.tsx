@@ -6,23 +6,25 @@ import { AclPreview } from './acl-preview.tsx'
 import { DeleteDialog } from './delete-dialog.tsx'
 import type { Reversal } from './reversal.ts'
 
-/** Deletes the ACL that decides a permission check, or adds the missing ACL. */
+/** Deletes the ACL that allowed or denied the checked access, or adds the missing Allow ACL. */
 export function ReversalButton({ reversal }: { readonly reversal: Reversal | null }) {
   const { readOnlyReason } = useGuardedAction()
-  // The answer can change while the dialog is open.
-  const [opened, setOpened] = useState<Reversal | null>(null)
-  const close = () => setOpened(null)
+  // Keep a copy of the change, because the result of the permission check can change while the dialog is open.
+  const [dialogChange, setDialogChange] = useState<Reversal | null>(null)
+  const close = () => setDialogChange(null)
   return (
     <>
       {reversal !== null && (
-        <Button isSmall disabledReason={readOnlyReason} onClick={() => setOpened(reversal)}>
+        <Button isSmall disabledReason={readOnlyReason} onClick={() => setDialogChange(reversal)}>
           {reversal.type === 'createAcl' ? 'Allow this…' : 'Delete this ACL…'}
         </Button>
       )}
-      {opened?.type === 'deleteAcl' && <DeleteDialog acls={[opened.acl]} onClose={close} onDeleted={close} />}
-      {opened?.type === 'createAcl' && (
-        <ChangeDialog title="Add ACL" confirmLabel="Add ACL" changes={[opened]} onClose={close}>
-          <AclPreview label="ACL to create" acls={[opened.acl]} />
+      {dialogChange?.type === 'deleteAcl' && (
+        <DeleteDialog acls={[dialogChange.acl]} onClose={close} onDeleted={close} />
+      )}
+      {dialogChange?.type === 'createAcl' && (
+        <ChangeDialog title="Add ACL" confirmLabel="Add ACL" changes={[dialogChange]} onClose={close}>
+          <AclPreview label="ACL to create" acls={[dialogChange.acl]} />
         </ChangeDialog>
       )}
     </>

@@ -1,14 +1,14 @@
 import type { AccessAnswer, AccessQuestion, Acl } from '#contract/acls'
 
-/** A change of one ACL. */
+/** The ACL change that Loupe offers for reversing the result of a permission check. */
 export interface Reversal {
   readonly type: 'createAcl' | 'deleteAcl'
   readonly acl: Acl
 }
 
 /**
- * Returns the change that removes the reason for an answer: it deletes the deciding ACL, or adds the missing one. Null if a
- * broker config decides.
+ * Returns the change that deletes the matching Deny or Allow ACL, or adds the missing Allow ACL. Returns null if the
+ * access is allowed by super.users or allow.everyone.if.no.acl.found.
  */
 export function reversalOf(question: AccessQuestion, answer: AccessAnswer): Reversal | null {
   if (answer.decidedBy === 'super-user') return null

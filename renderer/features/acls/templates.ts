@@ -1,4 +1,4 @@
-/** Sets of ACLs for common clients. Each template has the smallest set with which the client works. */
+/** Sets of ACLs for common clients. Each template grants only the permissions that the client needs. */
 import { type Acl, ANY_NAME } from '#contract/acls'
 
 /** What an ACL allows, without the principal. */
@@ -17,7 +17,7 @@ export interface Template {
   readonly id: 'producer' | 'transactional' | 'consumer' | 'streams' | 'connect'
   readonly label: string
   readonly fields: readonly TemplateField[]
-  /** Receives the field values, keyed by field id. */
+  /** Builds the rules. `textOf` returns the text that the user entered in a field. */
   readonly rulesFor: (textOf: (fieldId: string) => string) => readonly Rule[]
 }
 
@@ -95,7 +95,7 @@ export const TEMPLATES: readonly [Template, ...Template[]] = [
       ...rules(['READ', 'WRITE', 'CREATE', 'DESCRIBE_CONFIGS'], 'TOPIC', textOf('internal')),
       ...rules(['WRITE'], 'TOPIC', textOf('sources')),
       ...rules(['READ'], 'TOPIC', textOf('sinks')),
-      // The group of a sink connector is `connect-` and the name of the connector.
+      // A sink connector uses the consumer group `connect-<connector name>`.
       ...(textOf('sinks').trim() === '' ? [] : rules(['READ'], 'GROUP', 'connect-*')),
     ],
   },

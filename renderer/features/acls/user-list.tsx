@@ -74,9 +74,9 @@ export interface UserListProps {
 /** The users that authenticate with SCRAM. */
 export function UserList({ acls, isAdding, onAdded }: UserListProps) {
   const users = useQuery(aclQueries.users(useClient(), useConnectionId()))
-  const [changed, setChanged] = useState<ScramUser | null>(null)
+  const [editedUser, setEditedUser] = useState<ScramUser | null>(null)
   const { readOnlyReason } = useGuardedAction()
-  const [deleted, setDeleted] = useState<string | null>(null)
+  const [userToDelete, setUserToDelete] = useState<string | null>(null)
   if (users.data === undefined && users.isError)
     return <Failure what="Users" error={users.error} onRetry={() => void users.refetch()} />
   if (users.data === null) return <WithoutPermission what="users" />
@@ -85,7 +85,7 @@ export function UserList({ acls, isAdding, onAdded }: UserListProps) {
       id: 'password',
       label: 'Change password…',
       disabledReason: readOnlyReason,
-      onSelect: () => setChanged(user),
+      onSelect: () => setEditedUser(user),
     },
     'divider',
     {
@@ -93,7 +93,7 @@ export function UserList({ acls, isAdding, onAdded }: UserListProps) {
       label: 'Delete…',
       isDanger: true,
       disabledReason: readOnlyReason,
-      onSelect: () => setDeleted(user.name),
+      onSelect: () => setUserToDelete(user.name),
     },
   ]
   return (
@@ -117,19 +117,19 @@ export function UserList({ acls, isAdding, onAdded }: UserListProps) {
         }
         rowMenu={menuOf}
       />
-      {changed !== null && (
-        <PasswordDialog user={changed} users={users.data ?? []} onClose={() => setChanged(null)} />
+      {editedUser !== null && (
+        <PasswordDialog user={editedUser} users={users.data ?? []} onClose={() => setEditedUser(null)} />
       )}
-      {deleted !== null && (
+      {userToDelete !== null && (
         <ChangeDialog
           title="Delete user"
           confirmLabel="Delete user"
-          changes={[{ type: 'deleteUser', user: deleted }]}
-          onClose={() => setDeleted(null)}
+          changes={[{ type: 'deleteUser', user: userToDelete }]}
+          onClose={() => setUserToDelete(null)}
         >
           <p className="secondary">
-            Clients of <span className="mono">{deleted}</span> can no longer connect. The ACLs of the user
-            remain. You cannot undo this, because Kafka does not return passwords.
+            Clients of <span className="mono">{userToDelete}</span> can no longer connect. The ACLs of the
+            user remain. You cannot undo this, because Kafka does not return passwords.
           </p>
         </ChangeDialog>
       )}

@@ -62,7 +62,7 @@ function ConnectionDialog({ profile, onClose }: ConnectionDialogProps) {
   }
   const submit = () => {
     flushSync(() => setLastAction('save'))
-    // The form is longer than the dialog, so the invalid field may be hidden.
+    // The form is longer than the dialog, so focus the first invalid field to scroll it into view.
     form.current?.querySelector<HTMLElement>('[aria-invalid=true]')?.focus()
     if (Object.keys(problemsOf(draft)).length > 0) return
     save.mutate(profile === null ? draft : { ...draft, id: profile.id }, {
@@ -188,7 +188,7 @@ function RemoveButton({
   readonly profile: ConnectionProfile
   readonly onRemoved: () => void
 }) {
-  const [isAsked, setIsAsked] = useState(false)
+  const [isConfirming, setIsConfirming] = useState(false)
   const remove = useRemoveConnection()
   const openPage = useOpenPage()
   return (
@@ -196,7 +196,7 @@ function RemoveButton({
       variant="quiet"
       isBusy={remove.isPending}
       onClick={() => {
-        if (!isAsked) return setIsAsked(true)
+        if (!isConfirming) return setIsConfirming(true)
         remove.mutate(profile.id, {
           onSuccess: () => {
             onRemoved()
@@ -205,7 +205,7 @@ function RemoveButton({
         })
       }}
     >
-      {isAsked ? `Remove ${profile.name}: click again` : 'Remove this connection'}
+      {isConfirming ? `Remove ${profile.name}: click again` : 'Remove this connection'}
     </Button>
   )
 }

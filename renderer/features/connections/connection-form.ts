@@ -35,7 +35,7 @@ function fieldOf([first, second]: readonly PropertyKey[]): string {
   return first === 'security' && second !== undefined ? String(second) : String(first)
 }
 
-/** Returns the draft with the settings of a pasted text. */
+/** Merges pasted settings into the draft. */
 export function withPasted(draft: ConnectionDraft, pasted: PastedSettings): ConnectionDraft {
   return {
     ...draft,

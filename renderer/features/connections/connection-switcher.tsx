@@ -69,12 +69,12 @@ interface ConnectionLineProps {
 }
 
 function ConnectionLine({ profile, state }: ConnectionLineProps) {
-  const mark = connectionIndicator(state)
+  const indicator = connectionIndicator(state)
   return (
     <span className="connection-line">
       <span className="truncate">{profile.name}</span>
       <span className="connection-facts">
-        <StateDot tone={mark.tone} label={mark.label} />
+        <StateDot tone={indicator.tone} label={indicator.label} />
         <span>{ENVIRONMENT_LABELS[profile.environment]}</span>
         {profile.guard !== 'open' && <span>{GUARD_LABELS[profile.guard]}</span>}
       </span>

@@ -25,13 +25,13 @@ const MAX_STEPS = 500
 
 export type ConnectionTestView = StreamView<TestStep>
 
-/** The settings to test. With an id, the test uses the saved secrets. */
+/** The settings to test. If `id` is set, the test also uses the saved secrets of that connection. */
 export type TestedSettings = Pick<
   ConnectionDraft,
   'bootstrapServers' | 'schemaRegistry' | 'security' | 'secrets'
 > & { readonly id?: ConnectionId }
 
-/** Tests a connection with these settings. Null stops the test. */
+/** Tests a connection with these settings. Pass null to stop the test. */
 export function useConnectionTest(settings: TestedSettings | null): ConnectionTestView {
   const client = useClient()
   const openStream = useCallback(
@@ -94,7 +94,10 @@ function Row({ row, children }: { readonly row: TestRow; readonly children: Reac
   )
 }
 
-/** The two fixes for an advertised address. The address is editable, for example for the local end of a tunnel. */
+/**
+ * Offers two fixes for an unreachable advertised address: override it in Loupe, or change advertised.listeners. The
+ * user can edit the override, for example to enter the local port of a tunnel.
+ */
 function AddressFix({ step, onUse }: { readonly step: TestStep; readonly onUse: (address: string) => void }) {
   const [text, setText] = useState(step.suggestedAddress ?? '')
   const address = text.trim()

@@ -8,7 +8,8 @@ import { understoodNames } from './paste/understood-names.ts'
 const MAX_LISTED = 6
 
 /**
- * Fills the form from a pasted configuration. The text disappears after it was read, because it can contain passwords.
+ * Fills the form from a pasted configuration. The field is cleared after parsing, because the text can contain
+ * passwords.
  */
 export function PasteField({ onRead }: { readonly onRead: (settings: PastedSettings) => void }) {
   const [text, setText] = useState('')
@@ -25,7 +26,7 @@ export function PasteField({ onRead }: { readonly onRead: (settings: PastedSetti
         label="Paste any client configuration"
         value={text}
         onChange={(next) => {
-          // Parse immediately only after a paste. Typing changes one character at a time.
+          // Parse only after a paste, which is detected as growth by more than one character.
           if (next.length > text.length + 1) read(next)
           else setText(next)
         }}
@@ -50,7 +51,8 @@ interface PasteResultProps extends Pick<PastedSettings, 'unused'> {
 function PasteResult({ understood, unused }: PasteResultProps) {
   const problems = unused.filter(({ reason }) => reason !== NOT_NEEDED)
   const notNeeded = unused.filter(({ reason }) => reason === NOT_NEEDED).map(({ name }) => name)
-  const rest = ({ length }: readonly unknown[]) => length > MAX_LISTED && ` and ${length - MAX_LISTED} more`
+  const moreText = ({ length }: readonly unknown[]) =>
+    length > MAX_LISTED && ` and ${length - MAX_LISTED} more`
   return (
     <dl className="paste-result">
       <dt>Understood</dt>
@@ -62,13 +64,13 @@ function PasteResult({ understood, unused }: PasteResultProps) {
           {reason}
         </dd>
       ))}
-      {problems.length > MAX_LISTED && <dd>{rest(problems)}</dd>}
+      {problems.length > MAX_LISTED && <dd>{moreText(problems)}</dd>}
       {notNeeded.length > 0 && (
         <>
           <dt>Not needed</dt>
           <dd className="secondary" title={notNeeded.join(', ')}>
             <span className="mono">{notNeeded.slice(0, MAX_LISTED).join(', ')}</span>
-            {rest(notNeeded)}
+            {moreText(notNeeded)}
           </dd>
         </>
       )}

@@ -60,8 +60,8 @@ export function Presets({
         ))}
       </ul>
       <p className="muted">
-        Test shows each step here: DNS, TCP, TLS, SASL, every broker, permissions and the clock. Nothing is
-        saved.
+        Select Test to see each step here: DNS, TCP, TLS, SASL, every broker, permissions and the clock.
+        Nothing is saved.
       </p>
     </section>
   )

@@ -175,7 +175,7 @@ function TlsFields(props: FieldGroupProps) {
   )
 }
 
-/** An empty field keeps the saved secret. */
+/** A password field. If the user leaves it empty, the saved secret is kept. */
 export function SecretField({
   draft,
   savedSecrets,

@@ -20,7 +20,7 @@ const outcomesOf = (steps: readonly TestStep[], isRunning: boolean) =>
     .map(({ outcome }) => outcome)
     .join(' ')
 
-it('lists all steps from the start, and marks those that a failure has prevented', () => {
+it('lists all steps from the start, and marks the steps after a failure as skipped', () => {
   const steps = [result('resolve'), result('connect')]
   expect(outcomesOf(steps, true)).toBe(
     'ok ok skipped running waiting waiting waiting waiting waiting skipped',
@@ -30,7 +30,7 @@ it('lists all steps from the start, and marks those that a failure has prevented
   )
 })
 
-it('lists each broker, but only the problems of further bootstrap servers', () => {
+it('lists each broker, but additional bootstrap servers only if they have a problem', () => {
   const steps = [
     ...['a:1', 'b:1'].flatMap((target) => [result('resolve', { target }), result('advertised', { target })]),
     result('resolve', { target: 'c:1', outcome: 'failed' }),

@@ -15,7 +15,7 @@ export interface TestPlan {
   readonly isRunning: boolean
 }
 
-/** In the order of the test. */
+/** The label of each step, in the order in which the steps run. */
 export const STEP_LABELS: ReadonlyMap<StepName, string> = new Map([
   ['resolve', 'DNS'],
   ['connect', 'TCP'],
@@ -30,8 +30,8 @@ export const STEP_LABELS: ReadonlyMap<StepName, string> = new Map([
 ])
 
 /**
- * Returns at least one row for each step from the start, so that rows do not move during the test. Each broker has a row.
- * Further bootstrap servers have a row only where they have a problem.
+ * Returns at least one row for each step, even before it has run, so that rows do not move during the test. Each broker
+ * has a row. With several bootstrap servers, a step shows its first success and all its problems.
  */
 export function rowsOf(steps: readonly TestStep[], plan: TestPlan): readonly TestRow[] {
   const names = [...STEP_LABELS.keys()]
@@ -83,14 +83,14 @@ export function summaryOf(steps: readonly TestStep[]): TestSummary {
   if (first !== undefined) {
     const leaderCount = brokers.reduce((sum, broker) => sum + broker.leaderCount, 0)
     const isOne = brokers.length === 1
-    const share = `${isOne ? 'It leads' : 'They lead'} ${formatInteger(leaderCount)} of ${plural(first.partitionCount, 'partition')}.`
+    const leaderText = `${isOne ? 'It leads' : 'They lead'} ${formatInteger(leaderCount)} of ${plural(first.partitionCount, 'partition')}.`
     return {
       tone: 'bad',
       text: `Connected, but ${isOne ? `broker ${first.id}` : `${brokers.length} brokers`} cannot be reached`,
       effect:
         leaderCount === 0
           ? `You cannot use new partitions on ${isOne ? 'it' : 'them'} from here.`
-          : `${share} You cannot read or write them from here.`,
+          : `${leaderText} You cannot read or write them from here.`,
     }
   }
   if (failedSteps.length > 0)

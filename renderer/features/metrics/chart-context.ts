@@ -7,7 +7,7 @@ import type { RunAction } from './queries.ts'
 /** The state that all charts of the page share. */
 export interface ChartContext {
   readonly range: TimeRange
-  /** Changes when the charts must load again. */
+  /** The charts reload whenever this value changes. */
   readonly refreshedAtMs: number
   /** How far the comparison range is shifted into the past. 0 without a comparison. */
   readonly compareMs: number
@@ -15,7 +15,7 @@ export interface ChartContext {
   readonly status: MetricsStatus | undefined
   readonly rules: AlertListing['rules']
   readonly events: readonly MetricEvent[]
-  /** Null returns to the latest samples. */
+  /** Shows a fixed time range. Pass null to follow the latest samples again. */
   readonly zoom: (range: TimeRange | null) => void
   readonly compare: (earlierMs: number) => void
   readonly editRule: (rule: Partial<AlertRule>) => void

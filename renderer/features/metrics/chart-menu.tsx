@@ -16,7 +16,7 @@ import type { ChartData } from './use-chart-data.ts'
 interface ChartMenuProps {
   readonly chart: Chart
   readonly chartContext: ChartContext
-  /** Undefined without samples. */
+  /** Undefined if the chart has no samples. */
   readonly data: ChartData | undefined
   readonly rule: AlertRule | undefined
   readonly plot: RefObject<HTMLElement | null>

@@ -25,7 +25,7 @@ export async function chartPicture(
   const context = canvas.getContext('2d')
   if (svg === null || context === null) throw failure
   const style = getComputedStyle(element)
-  // An image has no access to the CSS variables of the page.
+  // Inline the page's CSS variables, because an SVG that is loaded as an image cannot read them.
   const resolve = (text: string) =>
     text.replace(/var\((--[\w-]+)\)/g, (variable, name: string) =>
       name.startsWith('--size') ? style.getPropertyValue(name) : computedColor(element, variable),
@@ -71,7 +71,10 @@ export async function chartPicture(
   )
 }
 
-/** The colour tokens use `light-dark()`, which a canvas does not support. */
+/**
+ * Resolves a CSS colour with a temporary element. The theme's colours use `light-dark()`, which a canvas does not
+ * support.
+ */
 function computedColor(parent: HTMLElement, color: string): string {
   const probe = document.createElement('span')
   probe.style.color = color

@@ -65,7 +65,10 @@ export function ChartPlot({ chart, chartContext, data, rule }: ChartPlotProps) {
   )
 }
 
-/** Draws zero in grey, so that a healthy cluster has no red line and a gap is still visible. */
+/**
+ * Splits a series into a grey line for zero values and a coloured line for the rest. A healthy cluster then has no red
+ * line, and zero still looks different from missing data.
+ */
 function splitAtZero(line: ChartData['series'][number]): ChartData['series'] {
   const { values } = line
   return [
@@ -82,7 +85,10 @@ function splitAtZero(line: ChartData['series'][number]): ChartData['series'] {
   ]
 }
 
-/** Dragging the label opens the alert rule with the new threshold. Keyboard users use the chart's menu. */
+/**
+ * The threshold line of an alert rule. Dragging its label opens the rule with the new threshold. Keyboard users use the
+ * chart's menu.
+ */
 function Threshold({
   chart,
   chartContext,

@@ -26,30 +26,33 @@ export function ChartRow({ chart, chartContext, crosshair }: ChartRowProps) {
   const plot = useRef<HTMLDivElement>(null)
   const {
     definition,
-    queries: [first],
+    queries: [firstQuery],
   } = chart
   const rule = chartContext.rules.find(
     ({ metric, item, isEnabled }) =>
-      isEnabled && metric === first?.metric && (item === '' || item === chart.item),
+      isEnabled && metric === firstQuery?.metric && (item === '' || item === chart.item),
   )
   const current = data?.current[0] ?? null
-  const second = chart.queries.length === 2 ? (data?.current[1] ?? null) : null
+  const secondQueryValue = chart.queries.length === 2 ? (data?.current[1] ?? null) : null
   const isLoading = data === undefined && error === null
   const [number, unit] = current === null ? ['–', ''] : valueParts(current, definition.unit)
   const hasLines = data !== undefined && data.series.length > 0
   const note =
-    first?.label ??
-    (first?.by !== 'none' && hasLines && data.series.length > 1 ? AGGREGATE_LABELS[definition.combine] : '')
+    firstQuery?.label ??
+    (firstQuery?.by !== 'none' && hasLines && data.series.length > 1
+      ? AGGREGATE_LABELS[definition.combine]
+      : '')
   return (
     <section className="metric-row" aria-label={titleOf(chart)} aria-busy={isLoading || isPlaceholderData}>
       <div className="metric-about">
         <ChartMenu {...{ chart, chartContext, rule, plot }} data={hasLines ? data : undefined} />
         <div className="metric-now">
           <b>{isLoading ? <Skeleton width={48} height={16} /> : number}</b>{' '}
-          {current !== null && [unit, note].filter(Boolean).join(first?.label === undefined ? ', ' : ' ')}
-          {second !== null && (
+          {current !== null &&
+            [unit, note].filter(Boolean).join(firstQuery?.label === undefined ? ', ' : ' ')}
+          {secondQueryValue !== null && (
             <span className="truncate">
-              · {formatValue(second, definition.unit)} {chart.queries[1]?.label}
+              · {formatValue(secondQueryValue, definition.unit)} {chart.queries[1]?.label}
             </span>
           )}
           {current !== null && rule !== undefined && rule.state !== 'noData' && (
@@ -66,7 +69,7 @@ export function ChartRow({ chart, chartContext, crosshair }: ChartRowProps) {
       <div className="metric-chart" ref={plot}>
         {hasLines ? (
           <>
-            <Readout {...{ chart, chartContext, crosshair, data }} />
+            <ChartLegend {...{ chart, chartContext, crosshair, data }} />
             <ChartPlot {...{ chart, chartContext, data, rule }} />
           </>
         ) : (
@@ -87,7 +90,7 @@ function NoSamples({ chart: { definition, item }, chartContext }: Omit<ChartRowP
       <>
         <p>This chart needs Jolokia or Prometheus.</p>
         <Button isSmall onClick={chartContext.editEndpoints}>
-          Add a metrics address
+          Add a metrics endpoint
         </Button>
       </>
     )
@@ -101,8 +104,8 @@ function NoSamples({ chart: { definition, item }, chartContext }: Omit<ChartRowP
   )
 }
 
-/** The legend. It moves to the point that is nearest to the crosshair, and shows its values. */
-function Readout({ chart, chartContext, crosshair, data }: ChartRowProps & { readonly data: ChartData }) {
+/** The legend. While the crosshair is visible, the legend follows it and shows the values of the nearest sample. */
+function ChartLegend({ chart, chartContext, crosshair, data }: ChartRowProps & { readonly data: ChartData }) {
   const index = useSyncExternalStore(crosshair.subscribe, () => {
     const pointedMs = crosshair.get()
     return pointedMs === null ? -1 : nearestIndex(data.timesMs, pointedMs)
@@ -111,7 +114,7 @@ function Readout({ chart, chartContext, crosshair, data }: ChartRowProps & { rea
   const textOf = (value: number | null = null) =>
     value === null ? 'no sample' : formatValue(value, chart.definition.unit)
   const all = data.series.filter(({ isDashed }) => !isDashed)
-  // The names and values of six topics do not fit, so the crosshair shows the largest four.
+  // The legend has room for only four topic or group names with values, so show the largest four.
   const largest = all.toSorted((a, b) => (b.values[index] ?? -1) - (a.values[index] ?? -1)).slice(0, 4)
   const lines =
     atMs !== null && chart.queries[0]?.by === 'item' ? all.filter((line) => largest.includes(line)) : all

@@ -11,7 +11,7 @@ import { TimeHeader } from './time-header.tsx'
 /** Minimum drag distance, as a fraction of the axis. A shorter drag counts as a click. */
 const MIN_DRAG = 0.01
 
-/** Charts below one time axis, with one crosshair. The user drags to zoom, or to compare while holding Alt. */
+/** A stack of charts that share a time axis and a crosshair. Dragging zooms in; Alt-dragging compares two times. */
 export function ChartStack({
   name,
   charts,

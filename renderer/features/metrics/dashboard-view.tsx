@@ -13,7 +13,7 @@ import { useNames } from './queries.ts'
 
 const Selection = z.object({ item: z.string(), nodes: z.array(z.string()) })
 
-/** The value of the option for all items. A select cannot have an empty value. */
+/** A placeholder value for the “All” option, because the select component does not accept an empty value. */
 const ALL = '\n'
 
 /** The charts of a dashboard, and its filters. */
@@ -56,7 +56,7 @@ export function PinnedView({ chartContext }: { readonly chartContext: ChartConte
   if (charts.length === 0)
     return (
       <EmptyState title="No pinned charts">
-        Select the name of any chart, and then Pin. You can also pin any number in All MBeans.
+        Select the name of any chart, and then Pin. You can also pin any numeric attribute in All MBeans.
       </EmptyState>
     )
   return <ChartStack name="pinned" charts={charts} chartContext={chartContext} />

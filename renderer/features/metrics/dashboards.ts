@@ -21,7 +21,7 @@ export interface Dashboard {
   readonly id: string
   readonly label: string
   readonly charts: readonly Chart[]
-  /** The user can select an item of this metric. */
+  /** A drop-down that limits the charts to one topic, group or API. Its options are the items of `metric`. */
   readonly filter?: {
     readonly label: string
     readonly metric: MetricId
@@ -63,7 +63,7 @@ export function itemLabelOf({ source, prometheus }: MetricDefinition): string | 
   return labels[source?.itemKey ?? prometheus?.itemKey ?? '']
 }
 
-/** Limits a chart to one topic, group or API. Other charts do not change. */
+/** Limits a chart to one topic, group or API. Returns the chart unchanged if its metric has no such breakdown. */
 export function withItem(base: Chart, item: string): Chart {
   if (item === '' || itemLabelOf(base.definition) === undefined) return base
   return { ...base, item, queries: base.queries.map((query) => ({ ...query, item })) }
@@ -141,7 +141,7 @@ export const DASHBOARDS: readonly Dashboard[] = [
       chart(
         'topic_bytes_in',
         'item',
-        'Compressed batches from producers. Healthy if it follows the records.',
+        'Compressed batches from producers. Healthy if it tracks the record rate.',
       ),
       chart('topic_bytes_out', 'item', 'Batches sent to consumers. Healthy near bytes in × consumer groups.'),
       chart('topic_size', 'item', 'All replicas on disk. Healthy if retention stops the growth.'),
@@ -157,7 +157,7 @@ export const DASHBOARDS: readonly Dashboard[] = [
       chart(
         'group_records_out',
         'item',
-        'The growth of the committed offsets. Healthy if it follows the producers.',
+        'The growth of the committed offsets. Healthy if it keeps up with producers.',
       ),
       chart('group_members', 'item', 'Each change causes a rebalance. Healthy while steady.'),
       chart('group_states', 'item', 'All groups of the cluster. Healthy if none stays in a rebalance.'),
@@ -170,7 +170,7 @@ export const DASHBOARDS: readonly Dashboard[] = [
     hasNodeFilter: true,
     filter: { label: 'API', metric: 'requests', initial: 'Produce' },
     charts: [
-      chart('requests', 'node', 'Requests that each node has served. Healthy if it follows the traffic.'),
+      chart('requests', 'node', 'Requests that each node has served. Healthy if it tracks the traffic.'),
       multiMetricChart(
         'Request time',
         [
@@ -215,8 +215,8 @@ export const DASHBOARDS: readonly Dashboard[] = [
         'Replicas that leave or join the ISR. Healthy at 0, except in a restart.',
       ),
       replicaLag,
-      chart('replication_bytes_in', 'node', 'Bytes that followers fetch. Healthy if it follows bytes in.'),
-      chart('leader_skew', 'none', 'Extra leaders of the broker with the most leaders. Healthy below 10 %.'),
+      chart('replication_bytes_in', 'node', 'Bytes that followers fetch. Healthy if it tracks bytes in.'),
+      chart('leader_skew', 'none', 'How far the top broker exceeds an even share. Healthy below 10 %.'),
       chart('misplaced_leaders', 'none', 'Rises when a broker restarts. Healthy at 0.'),
     ],
   },
@@ -234,7 +234,7 @@ export const DASHBOARDS: readonly Dashboard[] = [
         'A broker without heartbeats is fenced. Healthy if none is fenced.',
       ),
       chart('quorum_epoch', 'node', 'Rises with each election of a controller. Healthy while constant.'),
-      chart('quorum_commit_time', 'node', 'Mean time until most voters have a change. Healthy below 50 ms.'),
+      chart('quorum_commit_time', 'node', 'Mean time to commit a metadata change. Healthy below 50 ms.'),
       chart(
         'controller_queue_time',
         'node',
@@ -247,13 +247,13 @@ export const DASHBOARDS: readonly Dashboard[] = [
     id: 'transactions',
     label: 'Transactions',
     charts: [
-      withItem(chart('requests', 'none', 'Commits and aborts. Healthy if it follows the traffic.'), 'EndTxn'),
+      withItem(chart('requests', 'none', 'Commits and aborts. Healthy if it tracks the traffic.'), 'EndTxn'),
       withItem(requestTime, 'EndTxn'),
       problemChart('late_transactions', 'A hanging transaction blocks read_committed. Healthy at 0.'),
       chart(
         'verification_time',
         'node',
-        'A leader asks the coordinator about a transaction. Healthy while steady.',
+        'Time to verify a transaction with its coordinator. Healthy while steady.',
       ),
       problemChart('verification_failures', 'Batches that the coordinator did not confirm. Healthy at 0.'),
       chart('producer_ids', 'node', 'Producers that the partitions track. Healthy while it does not grow.'),
@@ -266,7 +266,7 @@ export const DASHBOARDS: readonly Dashboard[] = [
     charts: [
       chart('heap_used', 'node', 'Heap memory in use. Healthy if it falls after each garbage collection.'),
       chart('gc_time', 'node', 'Time spent in garbage collection. Healthy below 5 %.'),
-      chart('non_heap_used', 'node', 'Code in a JVM, buffers in the local cluster. Healthy while steady.'),
+      chart('non_heap_used', 'node', 'JVM code and metadata, or Loupe’s buffers. Healthy while steady.'),
       chart('network_idle', 'node', 'Time in which the network threads have no work. Healthy above 30 %.'),
       chart('flush_time', 'node', 'Time to sync a log to the disk. Healthy below 100 ms.'),
       chart(
@@ -278,7 +278,7 @@ export const DASHBOARDS: readonly Dashboard[] = [
   },
 ]
 
-/** Returns null if the chart does not exist in this version. */
+/** Returns the chart of a pin, or null if this version of Loupe does not know its id. */
 export function pinnedChart({ chart: id, item }: PinnedChart): Chart | null {
   const builtInChart = DASHBOARDS.flatMap(({ charts }) => charts).find((one) => one.id === id)
   if (builtInChart !== undefined) return withItem(builtInChart, item)

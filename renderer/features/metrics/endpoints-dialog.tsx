@@ -18,7 +18,7 @@ const EXAMPLES = {
   jolokia: 'http://broker-1:8778/jolokia',
 } as const
 
-/** Lists the metrics addresses of the nodes. For a remote cluster, the user can add and remove them. */
+/** Lists the metrics endpoints of the nodes. For a remote cluster, the user can add and remove them. */
 export function EndpointsDialog({
   endpoints,
   onClose,
@@ -51,7 +51,7 @@ export function EndpointsDialog({
   return (
     <Dialog
       isOpen
-      title="Metrics addresses"
+      title="Metrics endpoints"
       width={600}
       onClose={onClose}
       onSubmit={submit}

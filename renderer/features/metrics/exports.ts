@@ -15,7 +15,10 @@ const GRAFANA_UNITS: Readonly<Record<MetricUnit, string>> = {
   '%': 'percent',
 }
 
-/** A gap is an empty cell. A name that a spreadsheet would run as a formula gets an apostrophe. */
+/**
+ * Converts a chart to CSV. Missing samples become empty cells. A series name that looks like a spreadsheet formula is
+ * prefixed with an apostrophe.
+ */
 export function csvOf({ timesMs, series }: TimeSeries, unit: MetricUnit): string {
   const header = [
     'time',
@@ -28,7 +31,10 @@ export function csvOf({ timesMs, series }: TimeSeries, unit: MetricUnit): string
   return [header, ...rows].map((cells) => `${cells.join(',')}\n`).join('')
 }
 
-/** Returns a Grafana dashboard with one row for each dashboard. Charts without a Prometheus series are omitted. */
+/**
+ * Returns a Grafana dashboard with one row for each of Loupe's dashboards. Charts without a Prometheus series are
+ * omitted.
+ */
 export async function grafanaDashboard(client: AppClient): Promise<string> {
   const panels: object[] = []
   const datasource = { type: 'prometheus', uid: '$datasource' }

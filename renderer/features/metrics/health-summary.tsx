@@ -10,7 +10,7 @@ export function HealthSummary({
   readonly chartContext: ChartContext
 }) {
   if (status === undefined) return <StateDot tone="busy" label="Taking the first sample" />
-  const story = events
+  const recentBrokerEvents = events
     .filter(({ tone }) => tone !== 'neutral')
     .slice(-2)
     .map(({ text, timeMs }) => `${text} at ${formatMoment(timeMs, timeZone)}.`)
@@ -19,7 +19,7 @@ export function HealthSummary({
       <span className="metric-health">
         <StateDot {...healthOf(status, rules)} />
       </span>
-      <span className="truncate">{status.clusterProblem ?? story.join(' ')}</span>
+      <span className="truncate">{status.clusterProblem ?? recentBrokerEvents.join(' ')}</span>
     </>
   )
 }

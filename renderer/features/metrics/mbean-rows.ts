@@ -4,14 +4,14 @@ export interface TreeNode {
   readonly key: string
   readonly label: string
   readonly children: Map<string, TreeNode>
-  /** Null for a folder that is not also an MBean. */
+  /** The MBean name, or null if the node is only a folder. */
   mbean: string | null
 }
 
 export interface TreeRow {
   readonly node: TreeNode
   readonly level: number
-  /** Undefined without children. */
+  /** Undefined for a leaf. */
   readonly isOpen: boolean | undefined
 }
 

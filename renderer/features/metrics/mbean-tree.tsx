@@ -8,7 +8,7 @@ const ROW_HEIGHT = 24
 
 export interface MBeanTreeProps {
   readonly names: readonly string[]
-  /** True if all folders start open. Otherwise only the domains do. */
+  /** If true, all folders are initially expanded. If false, only the domains are. */
   readonly isExpanded: boolean
   /** The keys of the folders that the user has opened or closed. */
   readonly toggled: string[]

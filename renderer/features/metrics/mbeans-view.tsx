@@ -33,10 +33,10 @@ export function MBeansView({ chartContext }: { readonly chartContext: ChartConte
   if (nodes.length > 0) return <Browser nodes={nodes} chartContext={chartContext} />
   return (
     <EmptyState
-      title="No metrics address"
+      title="No metrics endpoint"
       action={
         <Button variant="primary" onClick={chartContext.editEndpoints}>
-          Add a metrics address
+          Add a metrics endpoint
         </Button>
       }
     >

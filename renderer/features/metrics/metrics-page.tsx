@@ -103,7 +103,7 @@ export function MetricsPage() {
           text={`No metrics from ${failedEndpoints.map(({ node }) => nodeLabel(node)).join(', ')}. ${failedEndpoints[0]?.problem}`}
         >
           <Button isSmall onClick={chartContext.editEndpoints}>
-            Show addresses
+            Show endpoints
           </Button>
         </Notice>
       )}
@@ -126,7 +126,7 @@ export function MetricsPage() {
           <span>
             Admin API
             {status.endpoints.length > 0 &&
-              ` and ${plural(status.endpoints.length, 'metrics address', 'metrics addresses')}`}
+              ` and ${plural(status.endpoints.length, 'metrics endpoint', 'metrics endpoints')}`}
           </span>
           {dashboard !== undefined && <span>Drag to zoom</span>}
         </StatusScope>

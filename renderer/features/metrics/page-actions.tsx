@@ -60,7 +60,7 @@ export function PageActions({
       <MenuButton
         position="bottom-end"
         entries={[
-          { id: 'endpoints', label: 'Metrics addresses…', onSelect: chartContext.editEndpoints },
+          { id: 'endpoints', label: 'Metrics endpoints…', onSelect: chartContext.editEndpoints },
           'divider',
           {
             id: 'grafana',

@@ -13,7 +13,10 @@ interface Call {
   readonly connectionId: ConnectionId
 }
 
-/** Reads from the current connection. While only `version` changes, the previous result stays visible. */
+/**
+ * Runs a query on the current connection. A change of `version` refetches it, and the previous result stays visible
+ * meanwhile.
+ */
 export function useMetricsQuery<T>(
   key: readonly unknown[],
   read: (call: Call, options: { readonly signal: AbortSignal }) => Promise<T>,

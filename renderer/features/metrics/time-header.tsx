@@ -116,7 +116,9 @@ interface EventGroup {
   readonly rightPx: number
 }
 
-/** Labels go to failures first, then to recoveries, then to other events. */
+/**
+ * Places labels by priority: failures, recoveries, then other events. An event with no room joins the nearest label.
+ */
 function groupEvents({ events, range }: ChartContext, widthPx: number): readonly EventGroup[] {
   const groups: EventGroup[] = []
   for (const event of ['bad', 'good', 'neutral'].flatMap((wanted) =>

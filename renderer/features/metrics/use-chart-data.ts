@@ -18,7 +18,7 @@ export interface ChartData extends TimeSeries {
   /** The current value of each query. */
   readonly current: readonly (number | null)[]
   readonly range: TimeRange
-  /** Number of series without a colour, including those above the limit of a query. */
+  /** Number of series without their own colour, including those that the query's series limit cut off. */
   readonly otherCount: number
 }
 
@@ -57,12 +57,12 @@ export function useChartData(chart: Chart, { range, refreshedAtMs, compareMs }: 
               const { by, label } = chart.queries[index] ?? {}
               const name = label ?? (by === 'node' ? nodeLabel(key) : key || chart.title)
               const brokerId = by === 'node' ? brokerIdOf(key) : null
-              const free = (chart.isProblem ? ['--bad'] : colorsFor(key, by)).find(
+              const unusedColor = (chart.isProblem ? ['--bad'] : colorsFor(key, by)).find(
                 (token) => ![...colors.values()].includes(`var(${token})`),
               )
               const color =
                 colors.get(name) ??
-                (brokerId === null ? `var(${free ?? '--text-muted'})` : brokerColor(brokerId))
+                (brokerId === null ? `var(${unusedColor ?? '--text-muted'})` : brokerColor(brokerId))
               colors.set(name, color)
               return { name, values, brokerId, color }
             }),

@@ -23,7 +23,7 @@ export const COMPARISONS = [
   [7 * DAY, 'One week earlier'],
 ] as const
 
-const Choice = z.object({
+const RangeState = z.object({
   spanMs: z.number().positive(),
   fixed: z.object({ fromMs: z.number(), toMs: z.number() }).nullable(),
   compareMs: z.number(),
@@ -31,10 +31,10 @@ const Choice = z.object({
 
 /** The time range of the page. It ends with the latest sample, unless the user has zoomed or paused. */
 export function useTimeRange(sampledAtMs: number | null) {
-  const [choice, setChoice] = usePageState<z.infer<typeof Choice>>(
+  const [choice, setChoice] = usePageState<z.infer<typeof RangeState>>(
     'range',
     { spanMs: 5 * MINUTE, fixed: null, compareMs: 0 },
-    (stored) => Choice.safeParse(stored).data ?? null,
+    (stored) => RangeState.safeParse(stored).data ?? null,
   )
   const [openedAtMs] = useState(nowMs)
   const { spanMs, fixed } = choice

@@ -42,7 +42,8 @@ export function WebhookDialog({
       }
     >
       <p className="secondary">
-        Loupe posts JSON when an alert starts or ends. The field “text” has the message, as Slack expects.
+        Loupe posts JSON when an alert starts or ends. The payload is Slack-compatible: the message is in its
+        “text” property.
       </p>
       <TextField
         autoFocus

@@ -14,7 +14,7 @@ const READ: Acl = {
 const existing = { topics: ['orders', 'clicks'], users: ['a'] }
 
 it.each<[string, Partial<Acl>[], string[]]>([
-  ['an exception from a prefix', [{ pattern: 'PREFIXED' }, { permission: 'DENY' }], []],
+  ['a Deny for one topic under an allowed prefix', [{ pattern: 'PREFIXED' }, { permission: 'DENY' }], []],
   ['a denied host', [{}, { permission: 'DENY', host: '10.0.0.4' }], []],
   [
     'a denied prefix',

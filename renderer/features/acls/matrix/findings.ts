@@ -8,7 +8,7 @@ export interface Finding {
   readonly acls: readonly Acl[]
 }
 
-/** The names of existing resources. Undefined if they are unknown. */
+/** The names of existing topics and SCRAM users. A list is undefined if it is not available. */
 interface ExistingNames {
   readonly topics: readonly string[] | undefined
   readonly users: readonly string[] | undefined
@@ -32,12 +32,12 @@ export function findingsOf(
 ): readonly Finding[] {
   const allowAcls = acls.filter(({ permission }) => permission === 'ALLOW')
   const denyAcls = acls.filter(({ permission }) => permission === 'DENY')
-  const onTopics = acls.filter(({ resourceType }) => resourceType === 'TOPIC')
+  const topicAcls = acls.filter(({ resourceType }) => resourceType === 'TOPIC')
   const topicNames = new Set(topics)
   const userNames = new Set(users?.map((name) => `User:${name}`))
   const operationText = (acl: Acl) => `${kafkaName(acl.operation)} on ${resourceText(acl)}`
   const fullText = (acl: Acl) => `${acl.principal} ${operationText(acl)}`
-  const groups: readonly (Finding & { readonly nameOf: (acl: Acl) => string })[] = [
+  const candidateFindings: readonly (Finding & { readonly nameOf: (acl: Acl) => string })[] = [
     {
       kind: 'Too wide',
       text: 'Allowed for every user',
@@ -67,7 +67,7 @@ export function findingsOf(
       acls:
         topics === undefined
           ? []
-          : onTopics.filter(
+          : topicAcls.filter(
               (acl) =>
                 acl.permission === 'ALLOW' &&
                 (isExact(acl)
@@ -77,7 +77,7 @@ export function findingsOf(
     },
     {
       kind: 'Unused',
-      text: 'No SCRAM user; they may log in another way',
+      text: 'Principals without a SCRAM user (they might use another mechanism)',
       nameOf: ({ principal }) => principal,
       acls:
         userNames.size === 0
@@ -88,8 +88,8 @@ export function findingsOf(
     },
   ]
   return [
-    ...(allowsWithoutAcl === true ? openTopics(topics ?? [], onTopics) : []),
-    ...groups
+    ...(allowsWithoutAcl === true ? findUnprotectedTopics(topics ?? [], topicAcls) : []),
+    ...candidateFindings
       .filter((group) => group.acls.length > 0)
       .map(({ nameOf, ...group }) => ({
         ...group,
@@ -98,7 +98,7 @@ export function findingsOf(
   ]
 }
 
-function openTopics(topics: readonly string[], acls: readonly Acl[]): readonly Finding[] {
+function findUnprotectedTopics(topics: readonly string[], acls: readonly Acl[]): readonly Finding[] {
   const literalNames = new Set(acls.filter(isExact).map(({ resourceName }) => resourceName))
   const patterns = acls.filter((acl) => !isExact(acl))
   const unprotectedTopics = topics.filter(

@@ -9,11 +9,11 @@ import {
   OPERATIONS,
 } from '#contract/acls'
 import { grantReason } from '../../../domain/resource-access.tsx'
-import type { QuestionDraft } from '../question.ts'
+import type { PermissionCheckForm } from '../permission-check.ts'
 
 /** The operations that a cell shows as a letter. A dot represents all others. */
 const OPERATIONS_WITH_LETTER: readonly AclOperation[] = ['READ', 'WRITE', 'CREATE', 'DELETE', 'ALTER']
-const MOVES: Readonly<Record<string, readonly [number, number]>> = {
+const STEP_BY_ARROW_KEY: Readonly<Record<string, readonly [number, number]>> = {
   ArrowUp: [-1, 0],
   ArrowDown: [1, 0],
   ArrowLeft: [0, -1],
@@ -23,8 +23,8 @@ const MOVES: Readonly<Record<string, readonly [number, number]>> = {
 export interface MatrixGridProps {
   readonly question: MatrixQuestion
   readonly rows: readonly MatrixRow[]
-  readonly draft: QuestionDraft
-  readonly onAsk: (draft: QuestionDraft) => void
+  readonly draft: PermissionCheckForm
+  readonly onAsk: (draft: PermissionCheckForm) => void
 }
 
 /** One row for each principal, and one column for each resource. The arrow keys move between the cells. */
@@ -32,11 +32,11 @@ export function MatrixGrid({ question: { names, resourceType }, rows, draft, onA
   const [focused, setFocused] = useState({ row: 0, column: 0 })
   const letters = OPERATIONS_WITH_LETTER.filter((operation) => OPERATIONS[resourceType].includes(operation))
   const users = rows.filter(({ isSuperUser }) => !isSuperUser)
-  const askedName = draft.resourceType === resourceType ? draft.resourceName : null
+  const selectedName = draft.resourceType === resourceType ? draft.resourceName : null
   const isTabStop = (row: number, column: number) =>
     row === Math.min(focused.row, users.length - 1) && column === Math.min(focused.column, names.length - 1)
   const move = (event: KeyboardEvent<HTMLElement>) => {
-    const step = MOVES[event.key]
+    const step = STEP_BY_ARROW_KEY[event.key]
     if (step === undefined) return
     event.preventDefault()
     const row = event.currentTarget.closest('tbody')?.rows[focused.row + step[0]]
@@ -55,7 +55,7 @@ export function MatrixGrid({ question: { names, resourceType }, rows, draft, onA
                   scope="col"
                   className="mono truncate"
                   title={name}
-                  data-asked={name === askedName}
+                  data-asked={name === selectedName}
                 >
                   {name}
                 </th>
@@ -74,11 +74,11 @@ export function MatrixGrid({ question: { names, resourceType }, rows, draft, onA
                     (grants.find(({ isAllowed }) => !isAllowed) ?? grants[0])?.operation ??
                     OPERATIONS[resourceType][0]
                   return (
-                    <td key={resourceName} data-asked={resourceName === askedName}>
+                    <td key={resourceName} data-asked={resourceName === selectedName}>
                       <button
                         type="button"
                         tabIndex={isTabStop(row, column) ? 0 : -1}
-                        aria-pressed={draft.principal === principal && resourceName === askedName}
+                        aria-pressed={draft.principal === principal && resourceName === selectedName}
                         onFocus={() => setFocused({ row, column })}
                         onKeyDown={move}
                         onClick={() => onAsk({ ...draft, principal, resourceType, resourceName, operation })}

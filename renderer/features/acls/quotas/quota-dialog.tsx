@@ -10,7 +10,7 @@ const LABELS = { user: 'User', 'client-id': 'Client id', ip: 'IP address' } as c
 
 export interface QuotaDialogProps {
   readonly quotas: readonly EntityQuotas[]
-  /** Null lets the user enter the entity. */
+  /** The entity whose quotas are edited, or null to add quotas for an entity that the user enters. */
   readonly edited: QuotaEntity | null
   readonly onClose: () => void
 }

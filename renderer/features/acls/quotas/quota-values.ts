@@ -40,8 +40,8 @@ function candidatesOf(entity: QuotaEntity): readonly QuotaEntity[] {
   const { user = null, 'client-id': clientId = null, ip } = entity
   if (ip !== undefined) return [{ ip }, { ip: null }]
   const clients = [{ 'client-id': clientId }, { 'client-id': null }, {}]
-  return [{ user }, { user: null }, {}].flatMap((ofUser) =>
-    clients.map((ofClient) => ({ ...ofUser, ...ofClient })),
+  return [{ user }, { user: null }, {}].flatMap((userPart) =>
+    clients.map((clientPart) => ({ ...userPart, ...clientPart })),
   )
 }
 

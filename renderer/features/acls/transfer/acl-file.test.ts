@@ -20,7 +20,7 @@ it.each(['csv', 'json', 'sh'] as const)('reads its own export as %s', (format) =
   expect(readAcls(writeAcls(acls, format))).toEqual({ acls, problem: null })
 })
 
-it('reads a multi-line command with a role option', () => {
+it('reads a multi-line command with the --consumer option', () => {
   const { acls } = readAcls(
     'bin/kafka-acls.sh --bootstrap-server b:9092 --add \\\n --allow-principal User:a --consumer --topic=t --group g',
   )

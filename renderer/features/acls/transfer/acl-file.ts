@@ -40,7 +40,7 @@ export function writeAcls(acls: readonly Acl[], format: AclFormat): string {
   }
 }
 
-/** Detects the format. Returns no ACLs if one of them is invalid. */
+/** Parses ACLs in any supported format. If one ACL is invalid, returns the problem and no ACLs. */
 export function readAcls(text: string): { readonly acls: readonly Acl[]; readonly problem: string | null } {
   try {
     const acls = rowsOf(text.trim()).map(toAcl)
@@ -61,7 +61,7 @@ function toAcl(row: unknown, index: number): Acl {
   const fields = Object.entries(row ?? {}).map(([key, value]: [string, unknown]) => {
     const lower = key.toLowerCase().replace(/[\s_]/g, '')
     const name = COLUMNS.find((column) => column.toLowerCase() === lower) ?? ALIASES[lower]
-    // A misspelled `host` would otherwise allow all hosts.
+    // Reject unknown fields: if a misspelled `host` were ignored, the ACL would apply to all hosts.
     if (name === undefined)
       throw new SyntaxError(
         `ACL ${index + 1} has the unknown field “${key}”. The fields are ${COLUMNS.join(', ')}.`,

@@ -12,7 +12,7 @@ const SWITCHES: ReadonlySet<string> = new Set([
   '--consumer',
   '$@',
 ])
-const WITH_VALUE: ReadonlySet<string> = new Set([
+const OPTIONS_WITH_VALUE: ReadonlySet<string> = new Set([
   ...Object.values(RESOURCE_FLAGS),
   '--bootstrap-server',
   '--command-config',
@@ -50,7 +50,8 @@ function optionsOf(words: readonly string[], commandNumber: number): Options {
   const options = new Map<string, readonly string[]>()
   for (let name = rest.shift(); name !== undefined; name = rest.shift()) {
     if (SWITCHES.has(name)) options.set(name, name === '--cluster' ? [CLUSTER_RESOURCE] : [])
-    else if (WITH_VALUE.has(name)) options.set(name, [...(options.get(name) ?? []), rest.shift() ?? ''])
+    else if (OPTIONS_WITH_VALUE.has(name))
+      options.set(name, [...(options.get(name) ?? []), rest.shift() ?? ''])
     else throw new SyntaxError(`Command ${commandNumber} contains ${name}, which Loupe cannot import.`)
   }
   return options

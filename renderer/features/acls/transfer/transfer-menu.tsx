@@ -82,7 +82,7 @@ function ImportDialog({
         <p className="secondary">
           {missing.length} new, {acls.length - missing.length} in the cluster already. No ACL is deleted.
           {missing.length > MAX_CHANGES &&
-            ` One import adds ${MAX_CHANGES} ACLs. Import the text again for the others.`}
+            ` One import adds at most ${MAX_CHANGES} ACLs. Import the text again to add the rest.`}
         </p>
       )}
       {newAcls.length > 0 && <AclPreview label="ACLs to add" acls={newAcls} />}

@@ -3,8 +3,9 @@ import type { Entries } from './read-entries.ts'
 const THIS_MACHINE = /^(localhost|127\.0\.0\.1):/
 
 /**
- * Converts the settings of brokers, as in a Docker Compose file, to settings for a client on this machine. Null if the text has
- * no broker. The other services of the file use addresses and paths that exist only in containers.
+ * Derives settings for a client on this machine from broker configs, such as those in a Docker Compose file. Returns
+ * null if the text configures no broker. It ignores the client settings of other services in the file, because their
+ * addresses and paths exist only inside containers.
  */
 export function brokerEntries(entries: Entries): Entries | null {
   const valuesOf = (suffix: string) =>

@@ -31,7 +31,7 @@ function normalizeName(name: string): string {
   return name.trim().toLowerCase().replaceAll(/[_-]/g, '.')
 }
 
-/** `kcat -b broker:9093 -X security.protocol=SASL_SSL`. */
+/** Reads a command line such as `kcat -b broker:9093 -X security.protocol=SASL_SSL`. */
 function readCommand(text: string): Entries {
   if (!/^\s*(\$\s*)?(kcat|kafkacat|rpk)\s/.test(text)) return []
   const words = text.replaceAll('\\\n', ' ').match(/(?:"[^"]*"|'[^']*'|\S)+/g) ?? []
@@ -63,7 +63,7 @@ function splitPair(text: string): readonly [string, string] | null {
   return [name, value.trim().replace(/^(["'])([\s\S]*)\1,?$/, '$2')]
 }
 
-/** `"bootstrap.servers": "a:9092"`, as in JSON, Python and JavaScript, or the arguments of `put` in Java. */
+/** Reads pairs such as `"bootstrap.servers": "a:9092"` in JSON, Python or JavaScript, and Java `put` calls. */
 function readQuotedPairs(text: string): Entries {
   const pairs = text
     .replaceAll(/\b(?:put|setProperty)\(("[\w.]+"),/g, '$1:')
@@ -91,7 +91,7 @@ function flatten(value: unknown, path: string, depth: number): Entries {
   if (depth > MAX_DEPTH || value === null || value === undefined) return []
   if (Array.isArray(value)) {
     const items: readonly unknown[] = value
-    // Docker Compose lists the environment as `- NAME=value`, and Spring lists servers.
+    // A list holds either `NAME=value` pairs (Docker Compose environment) or plain values (Spring bootstrap servers).
     const texts = items.filter((item) => typeof item === 'string')
     const pairs = texts.map(splitPair).filter((pair) => pair !== null)
     if (pairs.length > 0) return pairs
@@ -100,7 +100,7 @@ function flatten(value: unknown, path: string, depth: number): Entries {
       : items.flatMap((item) => flatten(item, path, depth + 1))
   }
   if (typeof value === 'object') {
-    if (path.endsWith('.tls') && Object.keys(value).length === 0) return [[`${path}.enabled`, 'true']] // an rpk profile
+    if (path.endsWith('.tls') && Object.keys(value).length === 0) return [[`${path}.enabled`, 'true']] // rpk's `tls: {}`
     return Object.entries(value).flatMap(([name, part]) =>
       flatten(part, path === '' ? name : `${path}.${name}`, depth + 1),
     )

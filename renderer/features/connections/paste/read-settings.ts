@@ -8,7 +8,7 @@ import {
 import { brokerEntries } from './broker-entries.ts'
 import { type Entries, readEntries } from './read-entries.ts'
 
-/** The reason for the settings of producers and consumers. */
+/** The reason shown for ignored producer and consumer settings, such as `acks`. */
 export const NOT_NEEDED = 'not needed for a connection'
 
 /** A pasted setting that Loupe does not use. */
@@ -42,12 +42,13 @@ export function readSettings(text: string): PastedSettings | null {
   const eventHub = /Endpoint=sb:\/\/([^/;\s"]+)\/?;SharedAccessKeyName=[^\s"]+/.exec(text)
   const entries = eventHub === null ? readEntries(text) : eventHubEntries(eventHub[0], eventHub[1] ?? '')
   const unused: UnusedSetting[] = []
-  // The connection has one trust store and one key store. Broker settings take precedence over registry settings.
+  // The connection has one trust store and one key store. Registry settings are read first, so that the Kafka client's
+  // settings overwrite them.
   const isForRegistry = ([name]: Entries[number]) => Number(name.includes('schema.registry.'))
   for (const [name, value] of brokerEntries(entries) ??
     entries.toSorted((a, b) => isForRegistry(b) - isForRegistry(a))) {
     const key = KEYS.find((known) => name === known || name.endsWith(`.${known}`))
-    const reason = key === undefined ? reasonFor(name) : readValue(key, value, found)
+    const reason = key === undefined ? unusedReasonFor(name) : readValue(key, value, found)
     if (reason !== undefined) unused.push({ name, reason })
   }
   if (!entries.some(([name]) => name.includes('.'))) found.bootstrapServers ??= readServers(text)
@@ -76,7 +77,9 @@ function withPemLines(value: string): string {
   )
 }
 
-/** rpk has no setting for the protocol, and the region of Amazon MSK is part of the host name. */
+/**
+ * Infers missing settings: the security protocol (rpk has no such setting), and the AWS region from an MSK host name.
+ */
 function addImpliedSettings({ bootstrapServers, security }: CollectedSettings, entries: Entries): void {
   const hasTls = entries.some(([name, value]) => /(^|\.)tls\./.test(name) && value !== 'false')
   if (hasTls) security.protocol ??= security.mechanism === undefined ? 'SSL' : 'SASL_SSL'
@@ -95,7 +98,9 @@ function readServers(text: string): string | null {
   return servers.length === 0 ? null : servers.join(',')
 }
 
-/** The connection string of Azure Event Hubs is the password of the user `$ConnectionString`. */
+/**
+ * Azure Event Hubs uses SASL PLAIN with the user name `$ConnectionString`, and the connection string as the password.
+ */
 function eventHubEntries(connectionString: string, host: string): Entries {
   return [
     ['bootstrap.servers', `${host}:9093`],
@@ -111,7 +116,7 @@ const servers: Reader = (value, found) => {
   return found.bootstrapServers === null ? 'has no host:port' : undefined
 }
 
-const setting =
+const settingReader =
   (
     name:
       | 'username'
@@ -129,7 +134,7 @@ const setting =
     return undefined
   }
 
-const secret =
+const secretReader =
   (name: keyof ConnectionSecrets): Reader =>
   (value, { secrets }) => {
     secrets[name] = value
@@ -149,7 +154,7 @@ const mechanism: Reader = (value, { security }) => {
   return undefined
 }
 
-/** The login module of each mechanism, and the names of its options. */
+/** Maps JAAS login modules to SASL mechanisms. ScramLoginModule maps to null, because it serves two mechanisms. */
 const LOGIN_MODULES: readonly (readonly [RegExp, SaslMechanism | null])[] = [
   [/ScramLoginModule/, null],
   [/PlainLoginModule/, 'PLAIN'],
@@ -158,7 +163,7 @@ const LOGIN_MODULES: readonly (readonly [RegExp, SaslMechanism | null])[] = [
   [/IAMLoginModule/, 'AWS_MSK_IAM'],
 ]
 
-const jaas: Reader = (value, { security, secrets }) => {
+const readJaasConfig: Reader = (value, { security, secrets }) => {
   const module = LOGIN_MODULES.find(([pattern]) => pattern.test(value))
   if (module === undefined) return 'Loupe does not support this login module'
   security.mechanism ??= module[1] ?? 'SCRAM-SHA-256'
@@ -199,51 +204,51 @@ const READERS: Readonly<Record<string, Reader>> = {
   },
   'sasl.mechanism': mechanism,
   'sasl.mechanisms': mechanism,
-  'sasl.username': setting('username'),
-  'sasl.password': secret('password'),
-  'sasl.plain.username': setting('username'),
-  'sasl.plain.password': secret('password'),
-  'sasl.user': setting('username'),
-  'rpk.user': setting('username'),
-  'rpk.pass': secret('password'),
-  'sasl.oauthbearer.extensions': setting('extensions'),
-  'bearer.auth.token': secret('registryPassword'),
-  'sasl.jaas.config': jaas,
-  'sasl.oauthbearer.token.endpoint.url': setting('tokenUrl'),
-  'sasl.oauthbearer.client.id': setting('username'),
-  'sasl.oauthbearer.client.credentials.client.id': setting('username'),
-  'sasl.oauthbearer.client.secret': secret('password'),
-  'sasl.oauthbearer.client.credentials.client.secret': secret('password'),
-  'sasl.oauthbearer.scope': setting('scope'),
-  'sasl.kerberos.service.name': setting('serviceName'),
-  'aws.region': setting('region'),
-  'ssl.truststore.location': setting('trustStore'),
-  'ssl.trust.store.location': setting('trustStore'),
-  'ssl.truststore.certificates': setting('trustStore'),
-  'ssl.ca.location': setting('trustStore'),
-  'ssl.ca.pem': setting('trustStore'),
-  'ssl.truststore.password': secret('trustStorePassword'),
-  'ssl.trust.store.password': secret('trustStorePassword'),
-  'ssl.keystore.location': setting('keyStore'),
-  'ssl.key.store.location': setting('keyStore'),
-  'ssl.keystore.password': secret('keyStorePassword'),
-  'ssl.key.store.password': secret('keyStorePassword'),
-  'ssl.key.password': secret('keyPassword'),
+  'sasl.username': settingReader('username'),
+  'sasl.password': secretReader('password'),
+  'sasl.plain.username': settingReader('username'),
+  'sasl.plain.password': secretReader('password'),
+  'sasl.user': settingReader('username'),
+  'rpk.user': settingReader('username'),
+  'rpk.pass': secretReader('password'),
+  'sasl.oauthbearer.extensions': settingReader('extensions'),
+  'bearer.auth.token': secretReader('registryPassword'),
+  'sasl.jaas.config': readJaasConfig,
+  'sasl.oauthbearer.token.endpoint.url': settingReader('tokenUrl'),
+  'sasl.oauthbearer.client.id': settingReader('username'),
+  'sasl.oauthbearer.client.credentials.client.id': settingReader('username'),
+  'sasl.oauthbearer.client.secret': secretReader('password'),
+  'sasl.oauthbearer.client.credentials.client.secret': secretReader('password'),
+  'sasl.oauthbearer.scope': settingReader('scope'),
+  'sasl.kerberos.service.name': settingReader('serviceName'),
+  'aws.region': settingReader('region'),
+  'ssl.truststore.location': settingReader('trustStore'),
+  'ssl.trust.store.location': settingReader('trustStore'),
+  'ssl.truststore.certificates': settingReader('trustStore'),
+  'ssl.ca.location': settingReader('trustStore'),
+  'ssl.ca.pem': settingReader('trustStore'),
+  'ssl.truststore.password': secretReader('trustStorePassword'),
+  'ssl.trust.store.password': secretReader('trustStorePassword'),
+  'ssl.keystore.location': settingReader('keyStore'),
+  'ssl.key.store.location': settingReader('keyStore'),
+  'ssl.keystore.password': secretReader('keyStorePassword'),
+  'ssl.key.store.password': secretReader('keyStorePassword'),
+  'ssl.key.password': secretReader('keyPassword'),
   'ssl.keystore.key': clientKey,
   'ssl.keystore.certificate.chain': clientKey,
   'ssl.key.pem': clientKey,
   'ssl.certificate.pem': clientKey,
-  'ssl.certificate.location': setting('keyStore'),
-  'ssl.key.location': setting('keyFile'),
-  'ssl.cafile': setting('trustStore'),
-  'ssl.certfile': setting('keyStore'),
-  'ssl.keyfile': setting('keyFile'),
-  'tls.ca': setting('trustStore'),
-  'tls.ca.file': setting('trustStore'),
-  'tls.cert': setting('keyStore'),
-  'tls.cert.file': setting('keyStore'),
-  'tls.key': setting('keyFile'),
-  'tls.key.file': setting('keyFile'),
+  'ssl.certificate.location': settingReader('keyStore'),
+  'ssl.key.location': settingReader('keyFile'),
+  'ssl.cafile': settingReader('trustStore'),
+  'ssl.certfile': settingReader('keyStore'),
+  'ssl.keyfile': settingReader('keyFile'),
+  'tls.ca': settingReader('trustStore'),
+  'tls.ca.file': settingReader('trustStore'),
+  'tls.cert': settingReader('keyStore'),
+  'tls.cert.file': settingReader('keyStore'),
+  'tls.key': settingReader('keyFile'),
+  'tls.key.file': settingReader('keyFile'),
   'ssl.endpoint.identification.algorithm': (value, { security }) => {
     security.checksHostName = !['', 'none'].includes(value.toLowerCase())
     return undefined
@@ -258,13 +263,13 @@ const READERS: Readonly<Record<string, Reader>> = {
 /** Longest first, because some setting names are suffixes of others. */
 const KEYS = Object.keys(READERS).sort((a, b) => b.length - a.length)
 
-/** Prefixes of security and network settings. The connection may not work without these settings. */
+/** Prefixes of security and network settings. Loupe warns if it ignores one, because the connection might need it. */
 const SECURITY_OR_NETWORK_SETTINGS = /(^|\.)(sasl|ssl|tls|bearer|security|socks|proxy)\./
 
-/** Loupe finds these values itself. */
+/** Settings that need no warning, because Loupe detects their values automatically. */
 const AUTO_DETECTED_SETTINGS = /(store\.type|oauthbearer\.method|tls\.enabled|credentials\.source)$/
 
-function reasonFor(name: string): string {
+function unusedReasonFor(name: string): string {
   if (/interceptor|(^|\.)(de)?serializer|callback\.handler/.test(name)) return 'only for Java'
   return SECURITY_OR_NETWORK_SETTINGS.test(name) && !AUTO_DETECTED_SETTINGS.test(name)
     ? 'Loupe does not support this setting'

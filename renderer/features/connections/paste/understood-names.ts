@@ -1,7 +1,7 @@
 import { plural } from '../../../lib/format-number.ts'
 import type { PastedSettings } from './read-settings.ts'
 
-/** Lists the settings that a pasted text contains. It names a secret, but does not include its value. */
+/** Lists the settings that a pasted text contains. For secrets, it lists only the name, never the value. */
 export function understoodNames({
   bootstrapServers,
   schemaRegistry,

@@ -13,9 +13,9 @@ import { ALL_USERS, overrides } from './matrix/findings.ts'
 import { operationFor, toPrincipal } from './operations.ts'
 
 /** The values of the form fields. An empty host means any host. */
-export type QuestionDraft = AccessQuestion
+export type PermissionCheckForm = AccessQuestion
 
-export const EMPTY_QUESTION: QuestionDraft = {
+export const EMPTY_CHECK_FORM: PermissionCheckForm = {
   principal: '',
   host: '',
   operation: 'READ',
@@ -24,7 +24,7 @@ export const EMPTY_QUESTION: QuestionDraft = {
 }
 
 /** Returns null if the draft has no principal or no resource yet. */
-export function toQuestion(draft: QuestionDraft): AccessQuestion | null {
+export function parseCheckForm(draft: PermissionCheckForm): AccessQuestion | null {
   const parsed = AccessQuestion.safeParse({
     ...draft,
     principal: toPrincipal(draft.principal),
@@ -34,8 +34,14 @@ export function toQuestion(draft: QuestionDraft): AccessQuestion | null {
   return parsed.success ? parsed.data : null
 }
 
-/** Returns a permission check that this ACL applies to. */
-export function questionOf({ principal, host, operation, resourceType, resourceName }: Acl): QuestionDraft {
+/** Returns form values for a permission check that matches this ACL. */
+export function checkFormFromAcl({
+  principal,
+  host,
+  operation,
+  resourceType,
+  resourceName,
+}: Acl): PermissionCheckForm {
   return {
     principal,
     host: host === ANY_NAME ? '' : host,
@@ -53,11 +59,11 @@ export function reasonOf({ principal, resourceType }: AccessQuestion, answer: Ac
     case 'deny':
       return answer.denying === null
         ? ''
-        : `An ACL${audienceOf(answer.denying)} denies ${aclText(answer.denying)}.`
+        : `An ACL${allUsersSuffix(answer.denying)} denies ${aclText(answer.denying)}.`
     case 'allow':
       return answer.allowing === null
         ? ''
-        : `An ACL${audienceOf(answer.allowing)} allows ${aclText(answer.allowing)}.`
+        : `An ACL${allUsersSuffix(answer.allowing)} allows ${aclText(answer.allowing)}.`
     case 'default':
       if (answer.isAllowed) return `This ${noun} has no ACLs, and everybody may use resources without ACLs.`
       return answer.hasAcls
@@ -66,7 +72,7 @@ export function reasonOf({ principal, resourceType }: AccessQuestion, answer: Ac
   }
 }
 
-function audienceOf({ principal }: Acl): string {
+function allUsersSuffix({ principal }: Acl): string {
   return principal === ALL_USERS ? ' for all users' : ''
 }
 
@@ -104,7 +110,7 @@ export function stepsOf({ principal }: AccessQuestion, answer: AccessAnswer): re
       text:
         isSuperUser === null
           ? 'The cluster does not report them. They may do everything.'
-          : `${principal} is ${isSuperUser ? 'one' : 'not one'}.`,
+          : `${principal} is ${isSuperUser ? 'a' : 'not a'} super user.`,
     },
     {
       id: 'deny',

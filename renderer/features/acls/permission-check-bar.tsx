@@ -10,23 +10,30 @@ import { SelectField } from '../../ui/select-field.tsx'
 import { SuggestField } from '../../ui/suggest-field.tsx'
 import { TextField } from '../../ui/text-field.tsx'
 import { operationFor, RESOURCE_OPTIONS, toOperationOptions } from './operations.ts'
-import { type QuestionDraft, reasonOf } from './question.ts'
+import { type PermissionCheckForm, reasonOf } from './permission-check.ts'
 
-export interface AskBarProps {
-  readonly draft: QuestionDraft
-  readonly onChange: (draft: QuestionDraft) => void
+export interface PermissionCheckBarProps {
+  readonly draft: PermissionCheckForm
+  readonly onChange: (draft: PermissionCheckForm) => void
   readonly principals: readonly string[]
   readonly result: { readonly question: AccessQuestion; readonly answer: AccessAnswer } | undefined
-  /** The message if the question cannot be answered, or null. */
+  /** The error message if the permission check failed, or null. */
   readonly problem: string | null
-  /** An action on the deciding ACL. */
+  /** A button next to the result, such as “Delete this ACL”. */
   readonly children?: ReactNode
 }
 
 /** Checks whether a principal may perform an operation. The result updates whenever a field changes. */
-export function AskBar({ draft, onChange, principals, result, problem, children }: AskBarProps) {
+export function PermissionCheckBar({
+  draft,
+  onChange,
+  principals,
+  result,
+  problem,
+  children,
+}: PermissionCheckBarProps) {
   const { principal, operation, resourceType, resourceName, host } = draft
-  const change = (changed: Partial<QuestionDraft>) => onChange({ ...draft, ...changed })
+  const change = (changed: Partial<PermissionCheckForm>) => onChange({ ...draft, ...changed })
   const names = useResourceNames(resourceType)
   return (
     <section className="acl-ask" aria-label="Check a permission">

@@ -1,6 +1,13 @@
 import { describe, expect, it } from 'vitest'
 import type { AccessAnswer, Acl } from '#contract/acls'
-import { EMPTY_QUESTION, questionOf, readableGroups, reasonOf, stepsOf, toQuestion } from './question.ts'
+import {
+  checkFormFromAcl,
+  EMPTY_CHECK_FORM,
+  parseCheckForm,
+  readableGroups,
+  reasonOf,
+  stepsOf,
+} from './permission-check.ts'
 import { reversalOf } from './reversal.ts'
 
 const acl: Acl = {
@@ -13,11 +20,11 @@ const acl: Acl = {
   resourceName: 'orders',
 }
 
-describe('the question', () => {
+describe('the permission check form', () => {
   it('is complete with a principal and a resource', () => {
-    expect(toQuestion(EMPTY_QUESTION)).toBeNull()
-    expect(toQuestion({ ...EMPTY_QUESTION, principal: 'billing' })).toBeNull()
-    expect(toQuestion({ ...EMPTY_QUESTION, principal: ' billing ', resourceName: 'orders' })).toEqual({
+    expect(parseCheckForm(EMPTY_CHECK_FORM)).toBeNull()
+    expect(parseCheckForm({ ...EMPTY_CHECK_FORM, principal: 'billing' })).toBeNull()
+    expect(parseCheckForm({ ...EMPTY_CHECK_FORM, principal: ' billing ', resourceName: 'orders' })).toEqual({
       principal: 'User:billing',
       host: '*',
       operation: 'READ',
@@ -27,13 +34,13 @@ describe('the question', () => {
   })
 
   it('needs no name for the cluster', () => {
-    const draft = questionOf({
+    const draft = checkFormFromAcl({
       ...acl,
       resourceType: 'CLUSTER',
       operation: 'ALL',
       resourceName: 'kafka-cluster',
     })
-    expect(toQuestion(draft)).toMatchObject({ operation: 'DESCRIBE', resourceName: 'kafka-cluster' })
+    expect(parseCheckForm(draft)).toMatchObject({ operation: 'DESCRIBE', resourceName: 'kafka-cluster' })
   })
 })
 
@@ -47,7 +54,7 @@ it('explains the decision, and says what the cluster does not report', () => {
     hasAcls: true,
     allowsWithoutAcl: null,
   }
-  const question = { ...EMPTY_QUESTION, principal: 'User:billing' }
+  const question = { ...EMPTY_CHECK_FORM, principal: 'User:billing' }
   expect(reasonOf(question, answer)).toBe('An ACL denies Read on topics orders*, from any host.')
   expect(reasonOf(question, { ...answer, denying: { ...acl, principal: 'User:*' } })).toMatch(
     /^An ACL for all users denies/,
@@ -75,6 +82,6 @@ it('lists the groups that a consumer may use', () => {
     { ...allow, resourceName: 'denied', operation: 'ALL' },
     { ...allow, resourceName: 'den', permission: 'DENY' },
   ]
-  const question = { ...EMPTY_QUESTION, principal: 'User:billing', host: '10.0.0.4' }
+  const question = { ...EMPTY_CHECK_FORM, principal: 'User:billing', host: '10.0.0.4' }
   expect(readableGroups(acls, question)).toEqual(['groups orders*'])
 })
