@@ -238,7 +238,7 @@ export const ScanInput = z.object({
   /** Maximum number of records over all partitions. Not used for a live tail. */
   limit: z.number().int().min(1).max(MAX_SCAN_RECORDS),
   /**
-   * The approximate number of records to read. The scan starts with the oldest or newest records, see `order`. The
+   * The maximum number of records to read. The scan starts with the oldest or newest records, see `order`. The
    * limit is divided among the partitions in proportion to their size. Null reads the whole range.
    */
   readLimit: z.number().int().min(1).nullable(),

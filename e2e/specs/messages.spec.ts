@@ -145,6 +145,20 @@ test('does not scroll the live tail while a record is selected', async ({ loupe 
   await expect(page.getByRole('button', { name: 'Pause' })).toBeHidden()
 })
 
+test('turns Live off after Stop, also after a reload', async ({ loupe: { page } }) => {
+  const live = page.getByRole('button', { name: 'Live', exact: true })
+  const progress = page.getByRole('region', { name: 'Progress' })
+  await expect(live).toHaveAttribute('aria-pressed', 'false')
+  await live.click()
+  await expect(live).toHaveAttribute('aria-pressed', 'true')
+  await expect(gridOf(page, 'clicks').getByRole('row').nth(5)).toBeVisible()
+  await progress.getByRole('button', { name: 'Stop' }).click()
+  await expect(progress).toContainText('Stopped')
+  await page.reload()
+  await expect(progress).toContainText(/\d read/)
+  await expect(live).toHaveAttribute('aria-pressed', 'false')
+})
+
 test('lists the changes between the records of a key, and filters by a field', async ({ loupe }) => {
   const { page } = loupe
   await goToAddress(page, '#/c/local/topics/customers')

@@ -56,6 +56,32 @@ test('continues to produce while the editor is closed, and can be stopped', asyn
   await expect(panel.getByRole('status')).toContainText('stopped')
 })
 
+test('moves the focus into Produce, and keeps the panel when the palette opens the topic', async ({
+  loupe: { page },
+}) => {
+  const choose = async (text: string) => {
+    await page.getByRole('dialog').getByRole('combobox').fill(text)
+    await expect(page.getByRole('option', { selected: true })).toContainText(text.replace('>', ''))
+    await page.keyboard.press('Enter')
+  }
+  const panel = page.getByRole('region', { name: 'Produce to customers' })
+  const key = panel.getByRole('combobox', { name: 'Key', exact: true })
+  await page.keyboard.press('ControlOrMeta+k')
+  await choose('>Produce to topic')
+  await choose('customers')
+  await expect(key).toBeFocused()
+  await panel.getByRole('radio', { name: 'Many' }).click()
+  await panel.getByRole('button', { name: 'Close' }).click()
+  await page.getByRole('button', { name: 'Produce', exact: true }).click()
+  await expect(panel.getByRole('radio', { name: 'Many' })).toBeFocused()
+  await panel.getByRole('radio', { name: 'One' }).click()
+  await goTo(page, 'Brokers')
+  await page.keyboard.press('ControlOrMeta+k')
+  await choose('customers')
+  await expect(key).toBeVisible()
+  await expect(key).not.toBeFocused()
+})
+
 test('shows a produced record even if the filter excludes it', async ({ loupe }) => {
   const { page } = loupe
   await goToAddress(page, '#/c/local/topics/payments?tab=messages&produce=true')

@@ -23,12 +23,18 @@ export interface FailureProps {
   readonly what: string
   readonly error: unknown
   readonly onRetry?: () => void
+  /** An additional sentence that is shown while the cluster does not respond. */
+  readonly outageNote?: string
 }
 
 /** Shows an error in place of the data that failed to load. */
-export function Failure({ what, error, onRetry }: FailureProps) {
+export function Failure({ what, error, onRetry, outageNote }: FailureProps) {
   if (useIsOutageError(error))
-    return <EmptyState title={`${what}: no data yet`}>The page loads when the cluster responds.</EmptyState>
+    return (
+      <EmptyState title={`${what} cannot be loaded now`}>
+        The page loads when the cluster responds. {outageNote}
+      </EmptyState>
+    )
   return (
     <ErrorState
       title={`${what} failed to load`}

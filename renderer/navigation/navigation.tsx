@@ -4,7 +4,7 @@ import { type ComponentPropsWithRef, type MouseEvent, useCallback, useMemo } fro
 import type { z } from 'zod'
 import { useCellTabIndex } from '../ui/data-table/in-grid.ts'
 import type { PageParams, PageSearch, Target } from './routes.ts'
-import { openBackgroundTab } from './tab-store.ts'
+import { openBackgroundTab, openTabHref } from './tab-store.ts'
 
 export interface CurrentPage {
   /** The path with `$` before its parameters, or `/` if no page matches. */
@@ -64,6 +64,20 @@ export function useOpenPage(): OpenPage {
       })
     },
     [navigate],
+  )
+}
+
+/** Like `useOpenPage`, but a target without search parameters shows its open tab as the user left it. */
+export function useSwitchToPage(): (target: Target) => void {
+  const navigate = useNavigate()
+  const openPage = useOpenPage()
+  return useCallback(
+    (target) => {
+      const href = Object.keys(target.search).length === 0 ? openTabHref(target) : null
+      if (href === null) openPage(target)
+      else void navigate({ href })
+    },
+    [navigate, openPage],
   )
 }
 

@@ -58,11 +58,14 @@ export function writePageState(
   const values = valuesOf(path)
   if (Object.is(values.get(name), value)) return
   values.set(name, value)
-  if (isStored) {
-    const previous = readStored(keyOf(path), asObject) ?? {}
-    writeStored(keyOf(path), { ...previous, [name]: value })
-  }
+  if (isStored) storePageState(path, name, value)
   for (const listener of listeners) listener()
+}
+
+/** Sets the value that a tab has after a reload. Does not change the current value. */
+export function storePageState(path: string, name: string, value: unknown): void {
+  const previous = readStored(keyOf(path), asObject) ?? {}
+  writeStored(keyOf(path), { ...previous, [name]: value })
 }
 
 /** Like `onTabClosed`, but `listener` can still read the state of the tab. */

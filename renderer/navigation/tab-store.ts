@@ -1,6 +1,6 @@
 import { createStore, type Store } from '../lib/create-store.ts'
 import { asText, readStored, writeStored } from '../lib/local-store.ts'
-import type { PageParams } from './routes.ts'
+import type { PageParams, Target } from './routes.ts'
 import { closeTab, keepTab, type OpenTab, parseTabs, type TabList, visitTab } from './tab-model.ts'
 
 export interface TabState {
@@ -34,6 +34,19 @@ export function loadTabs(connectionId: string, isPage: (name: string) => boolean
   if (tabStore.get().connectionId === connectionId) return
   const tabs = readStored(`tabs.${connectionId}`, (value) => parseTabs(value, isPage)) ?? []
   tabStore.set({ connectionId, tabs, activePath: null, closedTabs: [] })
+}
+
+/** Returns the URL that the open tab of this page shows, or null. The tab can belong to another connection. */
+export function openTabHref({ route, params }: Target): string | null {
+  const state = tabStore.get()
+  const connectionId = params['connectionId'] ?? state.connectionId
+  const tabs =
+    connectionId === state.connectionId
+      ? state.tabs
+      : readStored(`tabs.${connectionId}`, (value) => parseTabs(value, (name) => name === route.name))
+  const isTarget = (tab: OpenTab) =>
+    tab.page === route.name && Object.entries(params).every(([name, value]) => tab.params[name] === value)
+  return tabs?.find(isTarget)?.href ?? null
 }
 
 /** Storage key of the URL of the last visited page. */

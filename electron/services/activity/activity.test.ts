@@ -56,6 +56,22 @@ async function read(activity: Activity, filter: Partial<ActivityFilter> = {}) {
 }
 
 describe('the activity log', () => {
+  it('has no Undo for the configs of a topic that was deleted', async () => {
+    const activity = open()
+    activity.record(change)
+    activity.record({ ...change, connectionId: ConnectionId.parse('other') })
+    activity.record({ ...change, objectName: 'payments' })
+    activity.record({
+      ...change,
+      action: 'Delete topic',
+      undo: null,
+      change: { type: 'deleteTopic', topic: 'orders' },
+    })
+    await activity.close()
+    const { entries } = await read(activity)
+    expect(entries.map(({ undo }) => undo !== null)).toEqual([false, true, true, false])
+  })
+
   it('keeps all entries after a restart, with the newest first and exact values', async () => {
     const clock = new ManualClock(1_700_000_000_123)
     const activity = open(clock)

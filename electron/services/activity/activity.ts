@@ -113,6 +113,8 @@ export class Activity {
       ],
     )
     if (entry.change !== undefined) await this.#markUndone(entry, Number(inserted?.['id']))
+    if (entry.change?.type === 'deleteTopic')
+      await this.#removeConfigUndo(entry.connectionId, entry.change.topic)
     this.#insertsUntilPrune -= 1
     if (this.#insertsUntilPrune > 0) return
     this.#insertsUntilPrune = PRUNE_INTERVAL
@@ -136,6 +138,14 @@ export class Activity {
     await this.#database.run('UPDATE activity SET undone_by = NULL WHERE undone_by = $1::BIGINT', [
       Number(undone['id']),
     ])
+  }
+
+  /** The configs of a deleted topic cannot be restored, and must not be applied to a new topic with the same name. */
+  async #removeConfigUndo(connectionId: ConnectionId, topic: string): Promise<void> {
+    await this.#database.run(
+      `UPDATE activity SET undo = NULL WHERE connection = $1 AND object = $2 AND contains(undo, '"type":"topicConfig"')`,
+      [connectionId, topic],
+    )
   }
 
   async #read(filter: ActivityFilter) {

@@ -59,6 +59,14 @@ async function planOf(connectionId: ConnectionId): Promise<readonly ClusterChang
 }
 
 describe('changes', () => {
+  it('explain why the config of a deleted topic cannot be restored', async () => {
+    const changes = [{ change: retention('deleted', null) }]
+    const [result] = await createService().apply({ connectionId: unprotectedId, changes }, context())
+    expect(result?.error).toBe(
+      'Topic deleted does not exist, so its config cannot be changed. It may have been deleted.',
+    )
+  })
+
   it('return the current value, the consequence and the command', async () => {
     const topic = await createTopic('described')
     const changes: ClusterChange[] = [

@@ -32,7 +32,7 @@ async function describeOne(
   const current = described?.configs.find(({ name }) => name === change.config)
   const { topic, config, value } = change
   const problem = described?.error
-    ? rowError(described.error)
+    ? topicProblem(topic, described.error)
     : current === undefined
       ? `This cluster has no topic config ${config}.`
       : await problemOf(change, context)
@@ -60,6 +60,12 @@ async function describeOne(
         : { ...change, value: current.source === 'topic' ? current.value : null },
     problem,
   }
+}
+
+function topicProblem(topic: string, error: KafkaError): string | null {
+  return error.errorName === 'UNKNOWN_TOPIC_OR_PARTITION'
+    ? `Topic ${topic} does not exist, so its config cannot be changed. It may have been deleted.`
+    : rowError(error)
 }
 
 /** Sends the change with `validateOnly`, so that the broker checks the value and applies its AlterConfigPolicy. */

@@ -105,8 +105,18 @@ function limitRanges(
 ): { readonly ranges: readonly OffsetRange[]; readonly rest: readonly ScanRange[] } {
   const total = ranges.reduce((sum, { from, to }) => sum + to - from, 0)
   if (readLimit === null || total <= readLimit) return { ranges, rest: [] }
+  const counts = new Map<number, number>()
+  let remainingTotal = total
+  let remainingLimit = readLimit
+  // Small partitions come first and round up, so that they are read too. The largest partition gets the remainder.
+  for (const { partition, from, to } of ranges.toSorted((a, b) => a.to - a.from - (b.to - b.from))) {
+    const count = Math.min(to - from, Math.ceil(((to - from) / remainingTotal) * remainingLimit))
+    counts.set(partition, count)
+    remainingTotal -= to - from
+    remainingLimit -= count
+  }
   const parts = ranges.map(({ partition, from, to }) => {
-    const count = Math.ceil(((to - from) / total) * readLimit)
+    const count = counts.get(partition) ?? 0
     const splitOffset = order === 'newest' ? to - count : from + count
     const older = { partition, from, to: splitOffset }
     const newer = { partition, from: splitOffset, to }

@@ -198,6 +198,17 @@ describe('a scan over several partitions', () => {
     },
   )
 
+  it('reads exactly the read limit, including a record of a very small partition', async () => {
+    const logs = [700, 0, 333, 2].map((length) => ({ timestamps: Array.from({ length }, (_, at) => at) }))
+    const { names, scannedRecords } = await run(clientOn(logs), {
+      order: 'newest',
+      limit: 1_000,
+      readLimit: 100,
+    })
+    expect(scannedRecords).toBe(100)
+    expect(names).toContain('3@1')
+  })
+
   it.each(['oldest', 'newest'] as const)(
     'can be stopped and continued after a progress event, %s first',
     async (order) => {

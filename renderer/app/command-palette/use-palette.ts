@@ -2,7 +2,7 @@ import { type KeyboardEvent, useMemo, useState } from 'react'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { asStringList, readStored, writeStored } from '../../lib/local-store.ts'
 import type { Command, ObjectChoice } from '../../navigation/feature.ts'
-import { useOpenPage } from '../../navigation/navigation.tsx'
+import { useSwitchToPage } from '../../navigation/navigation.tsx'
 import { commandRows, type PaletteRow, targetRows } from './palette-model.ts'
 import { usePaletteSources } from './use-palette-sources.ts'
 import { type ShellActions, useShellCommands } from './use-shell-commands.ts'
@@ -27,7 +27,7 @@ export function usePalette(shellActions: ShellActions, onClose: () => void) {
   const [command, setCommand] = useState<PendingCommand | null>(null)
   const { pages, resources, commands } = usePaletteSources()
   const shellCommands = useShellCommands(shellActions)
-  const openPage = useOpenPage()
+  const switchToPage = useSwitchToPage()
   const kind = command?.choice.kind
   const candidates = useMemo(
     () =>
@@ -59,7 +59,7 @@ export function usePalette(shellActions: ShellActions, onClose: () => void) {
     if ('run' in row.item) return runCommand(row.item)
     onClose()
     writeStored(recentKey, [row.id, ...recent.filter((id) => id !== row.id)].slice(0, MAX_RECENT))
-    if (command === null) openPage(row.item.target)
+    if (command === null) switchToPage(row.item.target)
     else command.choice.onChoose(row.label)
   }
   const runCommand = ({ title, run }: Command) => {

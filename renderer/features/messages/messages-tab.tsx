@@ -20,6 +20,7 @@ import { RecordInspector } from './inspector/record-inspector.tsx'
 import { MessagesToolbar } from './messages-toolbar.tsx'
 import { Composer } from './produce/composer.tsx'
 import { useCopyToDraft } from './produce/use-copy-to-draft.tsx'
+import { useFocusOnOpen } from './produce/use-focus-on-open.ts'
 import { RecordGrid } from './record-grid.tsx'
 import { RunRow } from './run/run-row.tsx'
 import { storeSpeed } from './run/search-speed.ts'
@@ -46,6 +47,8 @@ export function MessagesTab(props: MessagesTabProps) {
   } | null>(null)
   const openComposer = useCallback(() => setSearch({ produce: true }), [setSearch])
   const { editAsNew, dialog } = useCopyToDraft(topic, openComposer)
+  // The dialog that asks about the draft keeps the focus until it closes.
+  const composer = useFocusOnOpen(produce && dialog === false)
   const grid = useRef<DataTableHandle>(null)
   const columns = useFieldColumns(topic)
   const actions = useFilterActionsOf(messages, { addColumn: columns.add, select: setActive })
@@ -88,6 +91,7 @@ export function MessagesTab(props: MessagesTabProps) {
         side={
           produce ? (
             <Composer
+              panelRef={composer}
               topic={topic}
               partitionCount={partitionCount}
               onClose={() => setSearch({ produce: false })}

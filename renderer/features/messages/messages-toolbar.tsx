@@ -51,11 +51,7 @@ export function MessagesToolbar(props: MessagesToolbarProps) {
           <Button aria-label="Refresh" title="Refresh" onClick={props.onRefresh}>
             <RefreshCw size={13} aria-hidden="true" />
           </Button>
-          <Button
-            aria-pressed={view.isLive}
-            className="live-button"
-            onClick={() => change({ isLive: !view.isLive })}
-          >
+          <Button aria-pressed={messages.isLiveOn} className="live-button" onClick={messages.toggleLive}>
             <span className="live-dot" aria-hidden="true" />
             Live
           </Button>
@@ -72,14 +68,15 @@ export function MessagesToolbar(props: MessagesToolbarProps) {
   )
 }
 
-function ExportButton({ messages: { scan, view, histogram } }: { readonly messages: Messages }) {
+function ExportButton({ messages }: { readonly messages: Messages }) {
+  const { scan, view, histogram, isLiveOn } = messages
   const [isOpen, setOpen] = useState(false)
   const { input } = scan
   const reason =
     input === null
       ? 'Nothing was read yet.'
       : view.isLive
-        ? 'A live tail has no end. Turn off Live first.'
+        ? `A live tail cannot be exported. ${isLiveOn ? 'Turn off Live' : 'Click Refresh'} first.`
         : null
   return (
     <>

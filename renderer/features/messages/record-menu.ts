@@ -14,13 +14,14 @@ import type { MenuEntry } from '../../ui/menu.tsx'
 import { fieldText, pathOfColumn } from './columns.tsx'
 import type { FieldPath } from './field-columns.ts'
 import { payloadOffsetAt } from './filter/preview-text.tsx'
+import { type CopyAs, copyAsEntries } from './use-copy-as.ts'
 
 export interface RecordMenuActions {
   readonly open: () => void
   readonly add: (condition: Condition) => void
   readonly addColumn: (path: FieldPath) => void
   readonly removeColumn: (path: FieldPath) => void
-  readonly copyAs: (row: RecordPreview, format: 'json' | 'csv' | 'kcat') => void
+  readonly copyAs: CopyAs
 }
 
 export function recordMenu(
@@ -46,9 +47,7 @@ export function recordMenu(
     copy('copy-address', 'Copy topic, partition and offset', address),
     copy('copy-time', 'Copy time', timestampAsText(row.timestampMs)),
     'divider',
-    { id: 'copy-json', label: 'Copy as JSON', onSelect: () => actions.copyAs(row, 'json') },
-    { id: 'copy-csv', label: 'Copy as CSV', onSelect: () => actions.copyAs(row, 'csv') },
-    { id: 'copy-kcat', label: 'Copy kcat command', onSelect: () => actions.copyAs(row, 'kcat') },
+    ...copyAsEntries(row, actions.copyAs),
   ]
 }
 

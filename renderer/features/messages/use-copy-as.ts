@@ -6,17 +6,26 @@ import { recordAsCsv, recordAsJson } from '#contract/record-text'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnection } from '../../domain/connection-context.tsx'
 import { copyText } from '../../lib/clipboard.ts'
+import type { MenuEntry } from '../../ui/menu.tsx'
 import { kcatCommand, textRecordOf } from './copy-record.ts'
 import { recordQuery } from './inspector/record-query.ts'
+
+export type CopyAs = (row: RecordPreview, format: 'json' | 'csv' | 'kcat') => void
+
+/** The menu entries that copy a complete record. */
+export function copyAsEntries(row: RecordPreview, copyAs: CopyAs): readonly MenuEntry[] {
+  return [
+    { id: 'copy-json', label: 'Copy as JSON', onSelect: () => copyAs(row, 'json') },
+    { id: 'copy-csv', label: 'Copy as CSV', onSelect: () => copyAs(row, 'csv') },
+    { id: 'copy-kcat', label: 'Copy kcat command', onSelect: () => copyAs(row, 'kcat') },
+  ]
+}
 
 /**
  * Returns a function that copies a complete record. It loads the record first, because a row has only the beginning of
  * the payload.
  */
-export function useCopyAs(
-  topic: string,
-  formats: PayloadFormats,
-): (row: RecordPreview, format: 'json' | 'csv' | 'kcat') => void {
+export function useCopyAs(topic: string, formats: PayloadFormats): CopyAs {
   const client = useClient()
   const queries = useQueryClient()
   const { id, profile } = useConnection()

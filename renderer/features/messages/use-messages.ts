@@ -9,7 +9,7 @@ import { useSettings } from '../../domain/settings-context.tsx'
 import { nowMs } from '../../lib/now.ts'
 import type { MessagesTabProps } from '../../navigation/feature.ts'
 import { useCurrentPage, useSearchState } from '../../navigation/navigation.tsx'
-import { usePageState } from '../../navigation/page-state.ts'
+import { storePageState, usePageState } from '../../navigation/page-state.ts'
 import { keepTabOpen } from '../../navigation/tab-store.ts'
 import { type TopicFormats, useTopicFormats } from './payload-formats.ts'
 import { requestOf, requiredKey } from './scan/scan-request.ts'
@@ -21,17 +21,22 @@ export interface Messages extends TopicFormats {
   readonly change: (change: Partial<MessagesView>) => void
   readonly scan: Scan
   readonly refresh: () => void
+  /** False for a live tail that the user has stopped, although its records are still listed. */
+  readonly isLiveOn: boolean
+  readonly toggleLive: () => void
   /** The reason why the view is not valid, or null. */
   readonly problem: string | null
   /** Null while it is loading, and for a live tail. */
   readonly histogram: Histogram | null
 }
 
+/** Name of the view in the page state. */
+const VIEW_STATE = 'messages'
+
 export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabProps): Messages {
   const connectionId = useConnectionId()
-  const { path } = useCurrentPage()
   const { settings } = useSettings()
-  const [view, setView] = usePageState('messages', DEFAULT_VIEW, parseView)
+  const [view, setView] = usePageState(VIEW_STATE, DEFAULT_VIEW, parseView)
   const [refreshCount, setRefreshCount] = usePageState('messages.refreshed', 0)
   const isApplyingLink = useDeepLink(setView)
   const { formats, setFormats } = useTopicFormats(topic)
@@ -60,26 +65,46 @@ export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabPr
   const isWaiting = !request.isReady || key.isPending || isApplyingLink
   const scan = useScan(useMemo(() => (isWaiting || !request.isReady ? null : request), [isWaiting, request]))
   const histogram = useHistogram(request.isReady ? request.input : null, { refreshCount, scan })
-  const { state: scanState } = scan
-  const refresh = useCallback(() => setRefreshCount(refreshCount + 1), [refreshCount, setRefreshCount])
-  useRefreshWhenRecordsArrive(scan, endOffsets, refresh)
+  const restart = useCallback(() => setRefreshCount(refreshCount + 1), [refreshCount, setRefreshCount])
+  useRefreshWhenRecordsArrive(scan, endOffsets, restart)
   return {
+    ...useViewActions(view, scan, { setView, restart }),
     view,
-    change: useCallback(
-      (change: Partial<MessagesView>) => {
-        // If the user has stopped a live tail, a change leaves live mode and searches the existing records.
-        const isStopped = view.isLive && scanState === 'ended'
-        setView({ ...view, ...(isStopped ? { isLive: false } : {}), ...change })
-        keepTabOpen(path) // keep a filtered tab open when the user opens another topic
-      },
-      [view, setView, path, scanState],
-    ),
     scan,
-    refresh,
     problem: request.isReady ? null : request.problem,
     histogram,
     formats,
     setFormats,
+  }
+}
+
+/**
+ * The actions that change the view or read it again. A stopped live tail keeps its records until the next action or
+ * reload. After that, the page reads the range.
+ */
+function useViewActions(
+  view: MessagesView,
+  scan: Scan,
+  { setView, restart }: { readonly setView: (view: MessagesView) => void; readonly restart: () => void },
+): Pick<Messages, 'change' | 'refresh' | 'isLiveOn' | 'toggleLive'> {
+  const { path } = useCurrentPage()
+  const isStopped = view.isLive && scan.state === 'ended' && scan.input?.from.type === 'live'
+  const isLiveOn = view.isLive && !isStopped
+  useEffect(() => {
+    if (view.isLive) storePageState(path, VIEW_STATE, { ...view, isLive: isLiveOn })
+  }, [path, view, isLiveOn])
+  const change = useCallback(
+    (change: Partial<MessagesView>) => {
+      setView({ ...view, isLive: isLiveOn, ...change })
+      keepTabOpen(path) // keep a filtered tab open when the user opens another topic
+    },
+    [view, setView, path, isLiveOn],
+  )
+  return {
+    change,
+    isLiveOn,
+    refresh: isStopped ? () => change({}) : restart,
+    toggleLive: isStopped ? restart : () => change({ isLive: !isLiveOn }),
   }
 }
 

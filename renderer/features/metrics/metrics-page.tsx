@@ -68,7 +68,7 @@ export function MetricsPage() {
   if (status === undefined && error !== null)
     return (
       <Page title="Metrics">
-        <Failure what="metrics" error={error} onRetry={() => void refetch()} />
+        <Failure what="Metrics" error={error} onRetry={() => void refetch()} />
       </Page>
     )
   return (

@@ -5,7 +5,6 @@ import { AppError } from '#contract/errors'
 import type { TopicDetail } from '#contract/topics'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
-import { Failure } from '../../domain/describe-error.tsx'
 import { useMessagesTab } from '../../domain/messages-tab.ts'
 import { topicQueries } from '../../domain/queries.ts'
 import { ResourceAccess } from '../../domain/resource-access.tsx'
@@ -16,7 +15,6 @@ import { PageLink, useCurrentPage, useOpenPage, useSearchState } from '../../nav
 import { routes, type TopicTab } from '../../navigation/routes.ts'
 import { Badge, StateDot } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
-import { EmptyState } from '../../ui/empty-state.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
 import { MiddleText } from '../../ui/middle-text.tsx'
 import { Figure, Page } from '../../ui/page.tsx'
@@ -26,6 +24,7 @@ import { ConfigurationTab } from './configuration-tab.tsx'
 import { ConsumersTab } from './consumers-tab.tsx'
 import { PartitionsTab } from './partitions-tab.tsx'
 import { AtLeast } from './record-count.tsx'
+import { TopicFailure } from './topic-failure.tsx'
 import { healthSentence, type Total, topicTotals } from './topic-totals.ts'
 import { TopicDialogs, useTopicActions } from './use-topic-actions.tsx'
 
@@ -212,28 +211,4 @@ function isAtLeast({ isPartial, value }: Total): boolean {
 function recordsLabel(count: number | null, cleanupPolicy: string | null): string {
   const noun = count === 1 ? 'record' : 'records'
   return cleanupPolicy?.includes('compact') === true ? `${noun} at most` : noun
-}
-
-interface TopicFailureProps {
-  readonly name: string
-  readonly error: unknown
-  readonly onRetry: () => void
-}
-
-function TopicFailure({ name, error, onRetry }: TopicFailureProps) {
-  const connectionId = useConnectionId()
-  if (!(error instanceof AppError) || error.code !== 'not-found')
-    return <Failure what="The topic" error={error} onRetry={onRetry} />
-  return (
-    <EmptyState
-      title={`Topic ${name} does not exist`}
-      action={
-        <PageLink className="button button--default" to={routes.topics(connectionId)}>
-          Show all topics
-        </PageLink>
-      }
-    >
-      It was deleted, or it is on another connection.
-    </EmptyState>
-  )
 }

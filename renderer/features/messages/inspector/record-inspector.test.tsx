@@ -71,6 +71,19 @@ describe('the record inspector', () => {
     await expect.element(screen.getByText('The bytes are not valid UTF-8.').first()).toBeVisible()
   })
 
+  it.each([
+    ['Copy as JSON', /"offset": ?7/],
+    ['Copy as CSV', /^2,7,\d+,c-\d+,/],
+    ['Copy kcat command', /^kcat .*-p 2 -o 7/],
+  ])('has the menu item %s', async (name, expected) => {
+    const writeText = vi.spyOn(navigator.clipboard, 'writeText').mockResolvedValue()
+    const { screen } = await open(7, {})
+    await screen.getByRole('button', { name: 'Copy', exact: true }).click()
+    await screen.getByRole('menuitem', { name }).click()
+    await expect.poll(() => writeText.mock.lastCall?.[0]).toMatch(expected)
+    writeText.mockRestore()
+  })
+
   it('passes a tombstone to the editor for new records', async () => {
     const { screen, onEditAsNew } = await open(3, { value: payload('null', null, null) })
     await expect.element(screen.getByText(/Tombstone/)).toBeVisible()

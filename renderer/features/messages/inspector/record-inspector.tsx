@@ -14,6 +14,7 @@ import { MenuButton, type MenuEntry } from '../../../ui/menu.tsx'
 import { Skeleton, useDelayed } from '../../../ui/skeleton.tsx'
 import { Inspector } from '../../../ui/slots.tsx'
 import { useFilterActions } from '../filter-actions.ts'
+import { copyAsEntries, useCopyAs } from '../use-copy-as.ts'
 import { PayloadView, savePayload } from './payload-view.tsx'
 import { RecordFacts } from './record-facts.tsx'
 import { recordQuery, recordStartQuery } from './record-query.ts'
@@ -52,14 +53,12 @@ export function RecordInspector({ topic, row, onEditAsNew }: RecordInspectorProp
  */
 const MAX_AUTO_LOAD_BYTES = MAX_VALUE_BYTES
 
-function LoadedRecord({
-  topic,
-  row: { topicId, partition, offset },
-  onEditAsNew,
-}: RecordInspectorProps & { readonly row: RecordPreview }) {
+function LoadedRecord({ topic, row, onEditAsNew }: RecordInspectorProps & { readonly row: RecordPreview }) {
   const client = useClient()
   const connectionId = useConnectionId()
   const { formats } = useFilterActions()
+  const copyAs = useCopyAs(topic, formats)
+  const { topicId, partition, offset } = row
   const address = { topic, topicId, partition, offset, formats }
   const query = useQuery(recordStartQuery(client, connectionId, address))
   const isPartial = query.data?.value.isPartial === true
@@ -103,7 +102,11 @@ function LoadedRecord({
             fileName={fileNameOf(record)}
             actions={
               <>
-                <MenuButton position="bottom-end" label="Copy" entries={copyMenu(record)}>
+                <MenuButton
+                  position="bottom-end"
+                  label="Copy"
+                  entries={copyMenu(record, copyAsEntries(row, copyAs))}
+                >
                   <Button isSmall disabledReason={incompleteReason}>
                     Copy <ChevronDown size={12} />
                   </Button>
@@ -130,7 +133,7 @@ function fileNameOf({ topic, partition, offset }: RecordDetail): string {
   return `${topic}-${partition}-${offset}`
 }
 
-function copyMenu(record: RecordDetail): readonly MenuEntry[] {
+function copyMenu(record: RecordDetail, formatEntries: readonly MenuEntry[]): readonly MenuEntry[] {
   const { topic, partition, offset, key, value, timestampMs } = record
   const entry = (id: string, label: string, text: string | null): MenuEntry => ({
     id,
@@ -143,6 +146,8 @@ function copyMenu(record: RecordDetail): readonly MenuEntry[] {
     entry('key', 'Copy key', key.text ?? key.base64),
     entry('address', 'Copy topic, partition and offset', `${topic}-${partition}@${offset}`),
     entry('time', 'Copy time', timestampAsText(timestampMs)),
+    'divider',
+    ...formatEntries,
     'divider',
     {
       id: 'save',

@@ -1,7 +1,9 @@
+import type { Ref } from 'react'
 import type { RecordPreview } from '#contract/messages'
 import type { ProducedRecord } from '#contract/producing'
 
 export interface ComposerProps {
+  readonly panelRef?: Ref<HTMLElement>
   readonly topic: string
   readonly partitionCount: number
   readonly onClose: () => void

@@ -59,6 +59,7 @@ function SingleRecordComposer(props: ComposerProps & { readonly modeSwitch: Reac
   const invalid = new Set(prepared.problems.map(({ part }) => part))
   return (
     <section
+      ref={props.panelRef}
       className="produce"
       aria-label={`Produce to ${topic}`}
       onKeyDown={(event) => {

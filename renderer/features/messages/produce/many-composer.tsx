@@ -56,6 +56,7 @@ export function ManyComposer(props: ComposerProps & { readonly modeSwitch: React
   }
   return (
     <section
+      ref={props.panelRef}
       className="produce"
       aria-label={`Produce to ${topic}`}
       onKeyDown={(event) => {

@@ -128,6 +128,7 @@ function timeHelp(
 ): string | undefined {
   if (typeof point === 'string') return undefined
   if (point.type === 'earliest') return 'yesterday, 2 h ago, 2026-03-01 09:15, offset 1200'
+  if (point.type === 'offset') return 'Includes this offset, in each partition'
   if (point.type !== 'timestamp') return undefined
   const timestampMs = Number(point.timestampMs)
   return timestampMs < 253_402_300_800_000 ? formatDateTime(timestampMs, timeZone) : String(point.timestampMs)

@@ -20,6 +20,12 @@ describe('a typed range', () => {
     expect(parseEnd('group a', context)).toContain('is not a time')
   })
 
+  it('includes the offset at which it ends', () => {
+    expect(parseEnd('offset 2', context)).toEqual({ type: 'offset', offset: 3 })
+    const offset = Number.MAX_SAFE_INTEGER
+    expect(parseEnd(`offset ${offset}`, context)).toEqual({ type: 'offset', offset })
+  })
+
   it.each(['offset x', 'offset 9007199254740993', 'soon'])('explains what is wrong with %s', (text) => {
     expect(parseStart(text, context)).toMatch(/^(Enter an offset|“soon” is not a time)/)
   })

@@ -38,9 +38,12 @@ export function parseStart(text: string, context: TimeContext): SeekPosition | s
   return text.trim() === '' ? { type: 'earliest' } : parsePoint(text, context)
 }
 
-/** Returns the exclusive end, or a description of the problem. */
+/** Returns the exclusive end, or a description of the problem. The range includes a typed offset. */
 export function parseEnd(text: string, context: TimeContext): ScanEnd | string {
-  return text.trim() === '' ? { type: 'latest' } : parsePoint(text, context)
+  if (text.trim() === '') return { type: 'latest' }
+  const point = parsePoint(text, context)
+  if (typeof point === 'string' || point.type !== 'offset') return point
+  return { type: 'offset', offset: Math.min(point.offset + 1, Number.MAX_SAFE_INTEGER) }
 }
 
 /** The text of the range button. */

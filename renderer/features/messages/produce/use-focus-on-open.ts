@@ -1,0 +1,27 @@
+import { type RefObject, useEffect, useRef } from 'react'
+import { useCurrentPage } from '../../../navigation/navigation.tsx'
+import { usePageState } from '../../../navigation/page-state.ts'
+
+/**
+ * Moves the focus into the Produce panel when the user opens it. The focus does not move when the user returns to a
+ * tab whose panel is open. Returns the ref for the panel.
+ */
+export function useFocusOnOpen(isOpen: boolean): RefObject<HTMLElement | null> {
+  const panel = useRef<HTMLElement>(null)
+  const { isSettled } = useCurrentPage()
+  const [wasOpen, setWasOpen] = usePageState('messages.producing', false, (stored) => stored === true)
+  useEffect(() => {
+    if (!isSettled || isOpen === wasOpen) return
+    setWasOpen(isOpen)
+    if (isOpen) firstControl(panel.current)?.focus()
+  }, [isSettled, isOpen, wasOpen, setWasOpen])
+  return panel
+}
+
+/** The key field. If there is none, the switch between One and Many. */
+function firstControl(panel: HTMLElement | null): HTMLElement | null | undefined {
+  return (
+    panel?.querySelector<HTMLElement>('input[aria-label="Key"]') ??
+    panel?.querySelector<HTMLElement>('[role="radio"][aria-checked="true"]')
+  )
+}

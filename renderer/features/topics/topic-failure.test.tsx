@@ -1,0 +1,17 @@
+import { expect, it } from 'vitest'
+import { AppError } from '#contract/errors'
+import { createFakeClient } from '../../testing/fake-client.ts'
+import { renderWithClient } from '../../testing/render-with-client.tsx'
+import { OutageContext } from '../../ui/stale-context.ts'
+import { TopicFailure } from './topic-failure.tsx'
+
+it('says that the draft is kept while the cluster does not respond', async () => {
+  const screen = await renderWithClient(
+    <OutageContext value={true}>
+      <TopicFailure name="orders" error={new AppError('timeout', 'No response.')} onRetry={() => {}} />
+    </OutageContext>,
+    createFakeClient({ latencyMs: 0 }),
+  )
+  await expect.element(screen.getByText('The topic cannot be loaded now')).toBeVisible()
+  await expect.element(screen.getByText(/your draft in Produce are kept/)).toBeVisible()
+})

@@ -1,0 +1,38 @@
+import { AppError } from '#contract/errors'
+import { useConnectionId } from '../../domain/connection-context.tsx'
+import { Failure } from '../../domain/describe-error.tsx'
+import { PageLink } from '../../navigation/navigation.tsx'
+import { routes } from '../../navigation/routes.ts'
+import { EmptyState } from '../../ui/empty-state.tsx'
+
+export interface TopicFailureProps {
+  readonly name: string
+  readonly error: unknown
+  readonly onRetry: () => void
+}
+
+/** Explains why the page of a topic has no data. */
+export function TopicFailure({ name, error, onRetry }: TopicFailureProps) {
+  const connectionId = useConnectionId()
+  if (!(error instanceof AppError) || error.code !== 'not-found')
+    return (
+      <Failure
+        what="The topic"
+        error={error}
+        onRetry={onRetry}
+        outageNote="Your filters and your draft in Produce are kept."
+      />
+    )
+  return (
+    <EmptyState
+      title={`Topic ${name} does not exist`}
+      action={
+        <PageLink className="button button--default" to={routes.topics(connectionId)}>
+          Show all topics
+        </PageLink>
+      }
+    >
+      It was deleted, or it is on another connection.
+    </EmptyState>
+  )
+}
