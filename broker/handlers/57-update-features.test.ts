@@ -47,6 +47,7 @@ describe('UpdateFeatures', () => {
       expect((await requestApiVersions(1)).finalizedFeaturesEpoch).toBeGreaterThan(epochBefore)
       const upgradeResponse = await update(version, { ...up, maxVersionLevel: 2 })
       expect(errorNameOf(upgradeResponse.errorCode)).toBe('NONE')
+      for (const broker of [1, 2]) await cluster.until(async () => (await levelAt(broker)) === 2)
     },
   )
 
