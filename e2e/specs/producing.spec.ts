@@ -56,7 +56,7 @@ test('continues to produce while the editor is closed, and can be stopped', asyn
   await expect(panel.getByRole('status')).toContainText('stopped')
 })
 
-test('moves the focus into Produce, and keeps the panel when the palette opens the topic', async ({
+test('moves the focus into Produce, and keeps the panel when the topic is opened again', async ({
   loupe: { page },
 }) => {
   const choose = async (text: string) => {
@@ -80,6 +80,9 @@ test('moves the focus into Produce, and keeps the panel when the palette opens t
   await choose('customers')
   await expect(key).toBeVisible()
   await expect(key).not.toBeFocused()
+  await goTo(page, 'Topics')
+  await page.getByRole('grid', { name: 'Topics' }).getByRole('link', { name: 'customers' }).click()
+  await expect(key).toBeVisible()
 })
 
 test('shows a produced record even if the filter excludes it', async ({ loupe }) => {

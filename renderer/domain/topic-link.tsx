@@ -13,6 +13,7 @@ export function TopicLink({ name, tab }: { readonly name: string; readonly tab?:
       title={name}
       aria-label={name}
       to={routes.topic(connectionId, name, tab === undefined ? {} : { tab })}
+      keepsTabState
     >
       <MiddleText text={name} />
     </PageLink>

@@ -115,15 +115,18 @@ function withoutEmpty(search: PageSearch): PageSearch {
 
 export interface PageLinkProps extends Omit<ComponentPropsWithRef<'a'>, 'href'> {
   readonly to: Target
+  /** If true, the link behaves like `useSwitchToPage`. */
+  readonly keepsTabState?: boolean
 }
 
 /**
  * A link to a page. Ctrl-click, Cmd-click and middle click open the page in a background tab. In a table, the Tab key
  * skips the link.
  */
-export function PageLink({ to, onClick, ...rest }: PageLinkProps) {
+export function PageLink({ to, keepsTabState = false, onClick, ...rest }: PageLinkProps) {
   const router = useRouter()
   const openPage = useOpenPage()
+  const switchToPage = useSwitchToPage()
   const tabIndex = useCellTabIndex()
   const location = router.buildLocation({
     to: to.route.path,
@@ -142,6 +145,7 @@ export function PageLink({ to, onClick, ...rest }: PageLinkProps) {
     if (event.defaultPrevented || event.shiftKey || event.altKey) return
     event.preventDefault()
     if (event.ctrlKey || event.metaKey) openInBackground()
+    else if (keepsTabState) switchToPage(to)
     else openPage(to)
   }
   return (

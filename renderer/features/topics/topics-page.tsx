@@ -11,7 +11,7 @@ import { ConditionCounts } from '../../domain/list-filter.tsx'
 import { topicQueries } from '../../domain/queries.ts'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { asStringList, asText } from '../../lib/local-store.ts'
-import { useOpenPage, useSearchState } from '../../navigation/navigation.tsx'
+import { useSearchState, useSwitchToPage } from '../../navigation/navigation.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
 import { routes } from '../../navigation/routes.ts'
 import { useFilterText } from '../../navigation/use-filter-text.ts'
@@ -53,7 +53,7 @@ export function TopicsPage() {
   const preferences = useTablePreferences('topics', { columnId: 'name', isDescending: false })
   const table = useRef<DataTableHandle>(null)
   const inspector = useInspector()
-  const openPage = useOpenPage()
+  const switchToPage = useSwitchToPage()
   const { readOnlyReason } = useGuardedAction()
   const actions = useTopicActions()
 
@@ -71,7 +71,7 @@ export function TopicsPage() {
     (visible: readonly TopicRow[]) => setVisibleNames(visible.map(topicRowKey)),
     [],
   )
-  const open = (row: TopicRow) => openPage(routes.topic(connectionId, row.topic.name))
+  const open = (row: TopicRow) => switchToPage(routes.topic(connectionId, row.topic.name))
   const hiddenCount = (list.data?.length ?? 0) - topics.length
 
   return (
