@@ -9,11 +9,11 @@ import { KafkaClient, startCluster, systemRuntime } from '#broker'
 import { ManualClock } from '#broker/base/clock'
 import { silentLogger } from '#broker/base/logger'
 import { ConnectionId } from '#contract/values'
-import { compareSweeps } from '../electron/services/history/compare-sweeps.ts'
 import { createHistoryService } from '../electron/services/history/history-service.ts'
 import { HISTORY_SCHEMA, HistoryStore } from '../electron/services/history/history-store.ts'
-import { readSweep, type Sweep } from '../electron/services/history/read-sweep.ts'
+import { type OffsetsSnapshot, readSnapshot } from '../electron/services/history/read-snapshot.ts'
 import { SAMPLE_INTERVAL_MS } from '../electron/services/history/sampler.ts'
+import { samplesBetween } from '../electron/services/history/snapshot-samples.ts'
 import { Database } from '../electron/store/database.ts'
 import type { Metric } from './metric.ts'
 
@@ -31,7 +31,7 @@ const DETAILED_DAY_COUNT = 7
 const SUMMARY_S = 60
 const SAMPLE_S = SAMPLE_INTERVAL_MS / 1_000
 const READ_COUNT = 15
-const SWEEP_COUNT = 20
+const SNAPSHOT_COUNT = 20
 const IDLE_MS = 10_000
 
 export async function run(): Promise<readonly Metric[]> {
@@ -59,7 +59,7 @@ function partitionsOf(group: number) {
   })
 }
 
-function sweepAt(timeMs: number): Sweep {
+function snapshotAt(timeMs: number): OffsetsSnapshot {
   const groups = Array.from({ length: GROUP_COUNT }, (_, group) => ({
     groupId: groupIdAt(group),
     members: [{ clientId: `client-${group}`, host: '127.0.0.1' }],
@@ -77,7 +77,7 @@ function sweepAt(timeMs: number): Sweep {
 async function measureMonth(database: Database, dataDirectory: string): Promise<readonly Metric[]> {
   const store = new HistoryStore(database)
   const firstMs = START_S * 1_000
-  const samples = compareSweeps(sweepAt(firstMs - SAMPLE_INTERVAL_MS), sweepAt(firstMs))
+  const samples = samplesBetween(snapshotAt(firstMs - SAMPLE_INTERVAL_MS), snapshotAt(firstMs))
   await store.add(CONNECTION, { timeMs: firstMs, seconds: SAMPLE_S, samples })
   const detailedFromS = START_S + (DAY_COUNT - DETAILED_DAY_COUNT) * DAY_S
   for (let day = 0; day < DAY_COUNT; day++) {
@@ -91,12 +91,12 @@ async function measureMonth(database: Database, dataDirectory: string): Promise<
   const service = createHistoryService({
     store,
     clock: new ManualClock(nowMs),
-    last: () => sweepAt(nowMs - SAMPLE_INTERVAL_MS),
+    latestSnapshot: () => snapshotAt(nowMs - SAMPLE_INTERVAL_MS),
   })
   const durationsMs: number[] = []
   for (let index = 0; index < READ_COUNT; index++) {
     const startedAtMs = performance.now()
-    const { points, figures } = await service.group(
+    const { points, stats } = await service.group(
       {
         connectionId: CONNECTION,
         groupId: groupIdAt(index * 13),
@@ -108,11 +108,7 @@ async function measureMonth(database: Database, dataDirectory: string): Promise<
       { signal: new AbortController().signal },
     )
     durationsMs.push(performance.now() - startedAtMs)
-    if (
-      points.length < 100 ||
-      points.some(({ lagRecords }) => lagRecords === null) ||
-      figures?.behind === null
-    )
+    if (points.length < 100 || points.some(({ lagRecords }) => lagRecords === null) || stats?.behind === null)
       throw new TypeError('the history is incomplete')
   }
   const [oldestRow] = await database.run('SELECT min(time)::DOUBLE AS time FROM history_partitions')
@@ -173,13 +169,13 @@ async function measureSampling(store: HistoryStore): Promise<Metric> {
   }
   const connectionId = ConnectionId.parse('sampled')
   const signal = new AbortController().signal
-  const sample = async (previous: Sweep | null) => {
-    const current = await readSweep(client, { nowMs: () => Date.now(), signal })
+  const sample = async (previous: OffsetsSnapshot | null) => {
+    const current = await readSnapshot(client, { nowMs: () => Date.now(), signal })
     if (current.groups.length !== GROUP_COUNT) throw new TypeError('groups are missing in the sample')
     await store.add(connectionId, {
       timeMs: current.timeMs,
       seconds: SAMPLE_S,
-      samples: compareSweeps(previous, current),
+      samples: samplesBetween(previous, current),
     })
     return current
   }
@@ -189,14 +185,14 @@ async function measureSampling(store: HistoryStore): Promise<Metric> {
   const idleCpuFraction = cpuMsSince(beforeIdle) / IDLE_MS
   const previousUsage = process.cpuUsage()
   const startedAtMs = performance.now()
-  for (let index = 0; index < SWEEP_COUNT; index++) last = await sample(last)
+  for (let index = 0; index < SNAPSHOT_COUNT; index++) last = await sample(last)
   const cpuMs = cpuMsSince(previousUsage) - idleCpuFraction * (performance.now() - startedAtMs)
   await client.close()
   await cluster.stop()
   return {
     metric: `sampling ${GROUP_COUNT} groups on 3 brokers every ${SAMPLE_S} s`,
     unit: 'CPU-ms/s',
-    value: cpuMs / SWEEP_COUNT / SAMPLE_S,
+    value: cpuMs / SNAPSHOT_COUNT / SAMPLE_S,
   }
 }
 

@@ -53,7 +53,7 @@ export const LagAge = z.object({
 export type LagAge = z.infer<typeof LagAge>
 
 /** The current lag and rates of a group, from its last samples. */
-export const GroupFigures = z.object({
+export const GroupStats = z.object({
   groupId: GroupId,
   memberCount: z.number().int().nullable(),
   topics: z.array(z.string()),
@@ -66,7 +66,7 @@ export const GroupFigures = z.object({
   zeroInSeconds: z.number().nullable(),
   sampledAtMs: TimestampMs,
 })
-export type GroupFigures = z.infer<typeof GroupFigures>
+export type GroupStats = z.infer<typeof GroupStats>
 
 /** The `history` service. */
 export const history = {
@@ -79,7 +79,7 @@ export const history = {
   groups: query({
     doc: 'The current lag and rates of all groups of a connection, largest lag first. Empty until the first samples exist.',
     input: z.object({ connectionId: ConnectionId }),
-    output: z.array(GroupFigures),
+    output: z.array(GroupStats),
     errors: [],
   }),
   group: query({
@@ -94,7 +94,7 @@ export const history = {
       /** The age of the oldest unread record in each partition. Partitions with an unknown lag are omitted. */
       behind: z.array(LagAge.extend({ topic: z.string(), partition: PartitionIndex })),
       /** Null until the group has a sample. */
-      figures: GroupFigures.nullable(),
+      stats: GroupStats.nullable(),
     }),
     errors: ['unsupported'],
   }),

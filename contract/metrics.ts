@@ -1,4 +1,4 @@
-/** Metrics over time, from the admin API and from the Jolokia or Prometheus endpoints of the nodes, and alerts. */
+/** Metric time series and alerts. Metrics come from the admin API and the nodes' Jolokia or Prometheus endpoints. */
 import { z } from 'zod'
 import { mutation, query } from './define.ts'
 import { metricDefinitionOf } from './metric-catalog.ts'
@@ -10,7 +10,7 @@ export const METRICS_INTERVAL_MS = 10_000
 /** Maximum number of names in a search for MBeans. */
 export const MAX_MBEAN_NAMES = 20_000
 
-/** An id of `METRICS`, or the result of `attributeMetricId`. */
+/** The id of a metric in the catalog (`METRICS`) or of an MBean attribute (`attributeMetricId`). */
 export const MetricName = z
   .string()
   .max(2_000)
@@ -26,23 +26,24 @@ const NodeName = z.string().min(1).max(200)
 /** Selects series of a metric. An item is a topic, a group, an API or an error, depending on the metric. */
 export const MetricQuery = z.object({
   metric: MetricName,
-  /** One line for each node or item. `none` combines all series. */
+  /** Returns one series for each node or item. `none` combines all series. */
   by: z.enum(['none', 'node', 'item']),
   nodes: z.array(NodeName).max(200).optional(),
+  /** Selects only the series of this topic, group, API or error. */
   item: z.string().max(1_000).optional(),
 })
 export type MetricQuery = z.infer<typeof MetricQuery>
 
-/** The result of a query. It is limited to the 100 lines with the worst values, worst first. */
-export const MetricLines = z.object({
+/** The result of a query: at most 100 series, most critical first (highest or lowest, depending on the metric). */
+export const MetricSeries = z.object({
   /** A value is null where no sample exists. */
   lines: z.array(z.object({ name: z.string(), values: z.array(z.number().nullable()) })),
-  /** Number of lines, including those that are not returned. */
+  /** Number of series, including those that are not returned. */
   lineCount: z.number().int(),
   /** The current value of all selected series together. Null without a current sample. */
   current: z.number().nullable(),
 })
-export type MetricLines = z.infer<typeof MetricLines>
+export type MetricSeries = z.infer<typeof MetricSeries>
 
 /** Something that can explain a change in a chart. */
 export const MetricEvent = z.object({
@@ -135,9 +136,9 @@ export const metrics = {
     errors: [],
   }),
   series: query({
-    doc: 'The lines of each query with about 300 points at most. A point has the mean of a rate, and the worst value of other metrics.',
+    doc: 'Returns the series for each query, downsampled to about 300 points at most. Rates are downsampled by their mean, other metrics by their most critical value.',
     input: Range.extend({ queries: z.array(MetricQuery).max(10) }),
-    output: z.object({ timesMs: z.array(TimestampMs), results: z.array(MetricLines) }),
+    output: z.object({ timesMs: z.array(TimestampMs), results: z.array(MetricSeries) }),
     errors: ['unsupported', 'invalid-input'],
   }),
   samples: query({
@@ -195,7 +196,7 @@ export const metrics = {
     errors: [],
   }),
   pin: mutation({
-    doc: 'Adds a chart to the board, or removes it. Loupe samples an attribute of an MBean while it is pinned.',
+    doc: 'Pins a chart to the dashboard, or unpins it. Loupe samples an attribute of an MBean while it is pinned.',
     input: Connection.extend({ pin: PinnedChart, isPinned: z.boolean() }),
     output: z.object({}),
     errors: ['invalid-input'],

@@ -213,7 +213,11 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
         jobs,
         snapshots: new Snapshots({ database, clock, logger: logger.child('offsets') }),
       }),
-      history: createHistoryService({ store: historyStore, clock, last: (id) => sampler.last(id) }),
+      history: createHistoryService({
+        store: historyStore,
+        clock,
+        latestSnapshot: (id) => sampler.latestSnapshot(id),
+      }),
       metrics: createMetricsService(collector, activity.service),
       transactions: createTransactionsService(connections, clock),
       acls: createAclsService(connections),

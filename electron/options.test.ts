@@ -34,7 +34,7 @@ describe('an invalid command line', () => {
     ['a flag without its value', ['--port'], '--port'],
     ['a flag where a value should be', ['--port', '--port'], '--port'],
     ['an unexpected argument', ['9092'], '9092'],
-  ])('is reported in one line with the reason and --help: %s', (_what, argv, named) => {
+  ])('is reported in one line that gives the reason and suggests --help: %s', (_what, argv, named) => {
     expect(lineOf(...argv)).toMatch(/^.+[.] --help shows the flags[.]$/)
     expect(lineOf(...argv)).toContain(named)
   })

@@ -2,8 +2,7 @@
  * The API versions and feature levels that each release of Apache Kafka since 2.8 advertises to clients. With
  * `--kafka-version`, a cluster advertises only the versions that both Loupe and that release support. Sources: the
  * protocol pages of the releases, and the source code of the releases (MetadataVersion and the feature
- * enums). The versions up to 3.2 are from brokers with ZooKeeper; the versions since 3.3 are from brokers
- * with KRaft.
+ * enums). The data for releases up to 3.2 is from ZooKeeper brokers; for 3.3 and later, it is from KRaft brokers.
  */
 /** Releases, oldest first. */
 export const KAFKA_RELEASES = [
@@ -38,21 +37,21 @@ export interface ApiHistory {
   readonly key: number
   readonly name: string
   /** The highest version of the API, for each release that changed it. */
-  readonly maxSince: Partial<Readonly<Record<KafkaRelease, number>>>
+  readonly maxVersionByRelease: Partial<Readonly<Record<KafkaRelease, number>>>
   /**
    * The lowest version of the API, for each release that changed it. Omitted if Loupe's own minimum version is high
    * enough for every release.
    */
-  readonly minSince?: Partial<Readonly<Record<KafkaRelease, number>>>
+  readonly minVersionByRelease?: Partial<Readonly<Record<KafkaRelease, number>>>
 }
 
 function api(
   key: number,
   name: string,
-  maxSince: ApiHistory['maxSince'],
-  minSince: ApiHistory['minSince'] = {},
+  maxVersionByRelease: ApiHistory['maxVersionByRelease'],
+  minVersionByRelease: ApiHistory['minVersionByRelease'] = {},
 ): ApiHistory {
-  return { key, name, maxSince, minSince }
+  return { key, name, maxVersionByRelease, minVersionByRelease }
 }
 
 /** Sorted by API key. */
@@ -154,23 +153,26 @@ interface Versions {
 export function advertisedVersions(release: KafkaRelease, key: number, supported: Versions): Versions | null {
   const history = HISTORY_BY_API_KEY.get(key)
   if (history === undefined) return release === NEWEST_RELEASE ? supported : null
-  const max = Math.min(supported.max, valueForRelease(history.maxSince, release) ?? NOT_ADVERTISED)
-  const min = Math.max(supported.min, valueForRelease(history.minSince ?? {}, release) ?? supported.min)
+  const max = Math.min(supported.max, valueForRelease(history.maxVersionByRelease, release) ?? NOT_ADVERTISED)
+  const min = Math.max(
+    supported.min,
+    valueForRelease(history.minVersionByRelease ?? {}, release) ?? supported.min,
+  )
   return max < min ? null : { min, max }
 }
 
 /**
- * The levels of a feature by release. `maxSince` is the highest supported level. `initialSince` is the level that a new
- * cluster starts with; it defaults to `maxSince`.
+ * The levels of a feature by release. `maxVersionByRelease` is the highest supported level. `initialLevelByRelease` is the level that a new
+ * cluster starts with; it defaults to `maxVersionByRelease`.
  */
 interface FeatureHistory {
-  readonly maxSince: Partial<Readonly<Record<KafkaRelease, number>>>
-  readonly initialSince?: Partial<Readonly<Record<KafkaRelease, number>>>
+  readonly maxVersionByRelease: Partial<Readonly<Record<KafkaRelease, number>>>
+  readonly initialLevelByRelease?: Partial<Readonly<Record<KafkaRelease, number>>>
 }
 
 const FEATURE_HISTORY: Readonly<Record<string, FeatureHistory>> = {
   'metadata.version': {
-    maxSince: {
+    maxVersionByRelease: {
       '3.3': 7,
       '3.4': 8,
       '3.5': 11,
@@ -184,22 +186,25 @@ const FEATURE_HISTORY: Readonly<Record<string, FeatureHistory>> = {
       '4.3': 30,
     },
   },
-  'kraft.version': { maxSince: { '3.9': 1 } },
-  'transaction.version': { maxSince: { '4.0': 2 } },
-  'group.version': { maxSince: { '4.0': 1 } },
-  'eligible.leader.replicas.version': { maxSince: { '4.0': 1 }, initialSince: { '4.0': 0, '4.1': 1 } },
-  'share.version': { maxSince: { '4.1': 1 }, initialSince: { '4.1': 0, '4.2': 1 } },
+  'kraft.version': { maxVersionByRelease: { '3.9': 1 } },
+  'transaction.version': { maxVersionByRelease: { '4.0': 2 } },
+  'group.version': { maxVersionByRelease: { '4.0': 1 } },
+  'eligible.leader.replicas.version': {
+    maxVersionByRelease: { '4.0': 1 },
+    initialLevelByRelease: { '4.0': 0, '4.1': 1 },
+  },
+  'share.version': { maxVersionByRelease: { '4.1': 1 }, initialLevelByRelease: { '4.1': 0, '4.2': 1 } },
 }
 
 /** Returns the highest feature level that the release supports, or null if the release does not have the feature. */
 export function maxFeatureLevel(release: KafkaRelease, name: string): number | null {
-  return valueForRelease(FEATURE_HISTORY[name]?.maxSince ?? {}, release) ?? null
+  return valueForRelease(FEATURE_HISTORY[name]?.maxVersionByRelease ?? {}, release) ?? null
 }
 
 /** Returns the initial feature level of a new cluster. */
 export function initialFeatureLevel(release: KafkaRelease, name: string): number {
   const history = FEATURE_HISTORY[name]
-  return valueForRelease(history?.initialSince ?? history?.maxSince ?? {}, release) ?? 0
+  return valueForRelease(history?.initialLevelByRelease ?? history?.maxVersionByRelease ?? {}, release) ?? 0
 }
 
 function valueForRelease(

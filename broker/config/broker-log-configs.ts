@@ -18,13 +18,13 @@ function dynamic(options: DefinitionOptions = {}): DefinitionOptions {
 }
 
 const GZIP_LEVEL = {
-  valid: '-1, or 1 to 9',
+  validValues: '-1, or 1 to 9',
   findProblem: (value: string) =>
     /^(-1|[1-9])$/.test(value.trim()) ? null : 'it must be -1 (default) or 1 to 9',
 }
 
 const NOT_ZERO_RETENTION = {
-  valid: '-1, or at least 1',
+  validValues: '-1, or at least 1',
   findProblem: (value: string) =>
     Number(value) === -1 || Number(value) >= 1 ? null : 'it must be -1 or at least 1',
 }

@@ -123,7 +123,7 @@ export const brokerNetworkConfigs = [
     'Per-IP connection limits, as a list of address:limit. They override max.connections.per.ip.',
     clusterWide({
       rule: {
-        valid: 'a list of address:limit, or empty',
+        validValues: 'a list of address:limit, or empty',
         findProblem: (value) =>
           listItems(value).every((item) => /^.+:\d{1,9}$/.test(item))
             ? null

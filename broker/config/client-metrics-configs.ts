@@ -27,7 +27,7 @@ export interface ClientMatch {
 }
 
 const MATCH = {
-  valid: 'attribute=regular expression pairs',
+  validValues: 'attribute=regular expression pairs',
   findProblem: (value: string) =>
     matchesFrom(value) === null
       ? `it must be a list of attribute=regular expression; the attributes are ${CLIENT_ATTRIBUTES.join(', ')}`

@@ -93,7 +93,7 @@ export interface DefinitionOptions {
   readonly since?: string
   readonly synonyms?: readonly BrokerSynonym[]
   /** An additional restriction, for values that `min`, `max` and `oneOf` cannot describe. */
-  readonly rule?: { readonly valid: string; readonly findProblem: (value: string) => string | null }
+  readonly rule?: { readonly validValues: string; readonly findProblem: (value: string) => string | null }
 }
 
 type Define = (
@@ -164,7 +164,7 @@ function ofType(type: ConfigType): Define {
       type,
       default: defaultValue === null ? null : String(defaultValue),
       documentation: hasEffect ? documentation : `${documentation} Has no effect in this cluster.`,
-      allowedValues: rule?.valid ?? null,
+      allowedValues: rule?.validValues ?? null,
       findProblem: rule?.findProblem ?? (() => null),
       updateMode: options.update ?? 'read-only',
       isSensitive: options.isSensitive ?? type === 'PASSWORD',
@@ -185,7 +185,7 @@ function ruleFrom(type: ConfigType, options: DefinitionOptions): DefinitionOptio
 function choiceRule(choices: readonly string[]): DefinitionOptions['rule'] {
   const allowedValues = `one of ${choices.join(', ')}`
   return {
-    valid: allowedValues,
+    validValues: allowedValues,
     findProblem: (value) => (choices.includes(value) ? null : `it must be ${allowedValues}`),
   }
 }
@@ -193,7 +193,7 @@ function choiceRule(choices: readonly string[]): DefinitionOptions['rule'] {
 function listRule(choices: readonly string[], options: DefinitionOptions): DefinitionOptions['rule'] {
   const allowedValues = `a list of ${choices.join(', ')}${options.canBeEmpty === true ? ', or empty' : ''}`
   return {
-    valid: allowedValues,
+    validValues: allowedValues,
     findProblem: (value) => {
       const items = listItems(value)
       if (items.length === 0) return options.canBeEmpty === true ? null : `it must be ${allowedValues}`
@@ -207,7 +207,7 @@ function rangeRule({ min, max }: DefinitionOptions): DefinitionOptions['rule'] {
   const bounds = [min === undefined ? null : `at least ${min}`, max === undefined ? null : `at most ${max}`]
   const allowedValues = bounds.filter((bound) => bound !== null).join(' and ')
   return {
-    valid: allowedValues,
+    validValues: allowedValues,
     findProblem: (value) => {
       const number = Number(value)
       const isInside = (min === undefined || number >= min) && (max === undefined || number <= max)

@@ -7,7 +7,7 @@ function dynamic(synonym: string, options: DefinitionOptions = {}): DefinitionOp
 }
 
 const AUTO_OFFSET_RESET = {
-  valid: 'latest, earliest or by_duration:<ISO 8601 duration>',
+  validValues: 'latest, earliest or by_duration:<ISO 8601 duration>',
   findProblem: (value: string) =>
     /^(latest|earliest|by_duration:P.+)$/.test(value)
       ? null

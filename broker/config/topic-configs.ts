@@ -32,7 +32,7 @@ function dynamic(
 }
 
 const REPLICA_LIST = {
-  valid: '* or a list of partition:broker',
+  validValues: '* or a list of partition:broker',
   findProblem: (value: string) => {
     const items = listItems(value)
     if (items.length === 0 || (items.length === 1 && items[0] === '*')) return null
@@ -41,13 +41,13 @@ const REPLICA_LIST = {
 }
 
 const ONLY_FALSE = {
-  valid: 'false, because there is no tiered storage',
+  validValues: 'false, because there is no tiered storage',
   findProblem: (value: string) =>
     /^false$/i.test(value.trim()) ? null : 'tiered storage is not available in this cluster',
 }
 
 const GZIP_LEVEL = {
-  valid: '-1, or 1 to 9',
+  validValues: '-1, or 1 to 9',
   findProblem: (value: string) =>
     /^(-1|[1-9])$/.test(value.trim()) ? null : 'it must be -1 (default) or 1 to 9',
 }
@@ -65,7 +65,7 @@ export const topicConfigs = catalogueOf([
   list(
     'cleanup.policy',
     'delete',
-    'How old records are deleted. delete removes segments that exceed the retention; compact keeps the latest record of each key. Both policies can be combined. Without a policy, all records are kept.',
+    'How old records are deleted. The "delete" policy removes segments that exceed the retention; the "compact" policy keeps the latest record of each key. Both policies can be combined. Without a policy, all records are kept.',
     dynamic('log.cleanup.policy', { oneOf: ['compact', 'delete'], canBeEmpty: true, since: '0.8.1' }),
   ),
   int(
@@ -83,7 +83,7 @@ export const topicConfigs = catalogueOf([
   string(
     'compression.type',
     'producer',
-    'Compression codec of stored batches. producer keeps the codec of the producer; with any other value, the broker recompresses batches that have a different codec.',
+    'Compression codec of stored batches. The value "producer" keeps the codec of the producer; with any other value, the broker recompresses batches that have a different codec.',
     dynamic('compression.type', {
       oneOf: ['uncompressed', 'zstd', 'lz4', 'snappy', 'gzip', 'producer'],
       since: '0.9',

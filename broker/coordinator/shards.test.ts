@@ -48,9 +48,9 @@ function start(survivesReelection = false, inSyncReplicas: readonly number[] = [
     housekeeping: [{ intervalMs: 100, run: () => (runCount += 1) }],
   })
   fixture.replicas.addListener(shards)
-  const move = (options: Parameters<typeof partitionImage>[1]) =>
+  const setPartitionState = (options: Parameters<typeof partitionImage>[1]) =>
     fixture.putPartitions(TOPIC, [partitionImage(0, { inSyncReplicas, ...options })])
-  return { fixture, shards, move, runCount: () => runCount }
+  return { fixture, shards, move: setPartitionState, runCount: () => runCount }
 }
 
 function errorOf(action: () => unknown): string {
@@ -65,22 +65,22 @@ function errorOf(action: () => unknown): string {
 
 describe('the coordinator shards', () => {
   it('reject keys whose partition is led by another broker', () => {
-    const { shards, move } = start()
+    const { shards, move: setPartitionState } = start()
     expect(errorOf(() => shards.require('key'))).toBe('NOT_COORDINATOR')
-    move({})
+    setPartitionState({})
     expect(errorOf(() => shards.require('key'))).toBe('NONE')
     const shard = shards.require('key')
-    move({ leaderId: 2, leaderEpoch: 1 })
+    setPartitionState({ leaderId: 2, leaderEpoch: 1 })
     expect(errorOf(() => shards.require('key'))).toBe('NOT_COORDINATOR')
     expect([shard.isClosed, shard.log.closeSignal.aborted]).toEqual([true, true])
   })
 
   it('replay the stored records before they serve requests', async () => {
-    const { fixture, shards, move } = start()
-    move({})
+    const { fixture, shards, move: setPartitionState } = start()
+    setPartitionState({})
     await shards.require('key').append()
-    move({ leaderId: 2, leaderEpoch: 1 })
-    move({ leaderEpoch: 2 })
+    setPartitionState({ leaderId: 2, leaderEpoch: 1 })
+    setPartitionState({ leaderEpoch: 2 })
     expect(errorOf(() => shards.require('key'))).toBe('COORDINATOR_LOAD_IN_PROGRESS')
     await fixture.advance(0)
     expect(shards.require('key').recordCount).toBe(1)
@@ -88,35 +88,35 @@ describe('the coordinator shards', () => {
 
   it('reload the stored records after a reelection, unless `survivesReelection` is set', () => {
     for (const survivesReelection of [true, false]) {
-      const { shards, move } = start(survivesReelection)
-      move({})
+      const { shards, move: setPartitionState } = start(survivesReelection)
+      setPartitionState({})
       const previousShard = shards.require('key')
-      move({ leaderEpoch: 1 })
+      setPartitionState({ leaderEpoch: 1 })
       expect(shards.require('key') === previousShard).toBe(survivesReelection)
       const nextShard = shards.require('key')
-      move({ leaderEpoch: 3 })
+      setPartitionState({ leaderEpoch: 3 })
       expect(shards.require('key') === nextShard).toBe(false)
     }
   })
 
   it('reject an append that is not committed when the leadership ends', async () => {
-    const { shards, move } = start(false, [1, 2])
-    move({})
+    const { shards, move: setPartitionState } = start(false, [1, 2])
+    setPartitionState({})
     const appended = shards.require('key').append()
-    move({ leaderId: 2, leaderEpoch: 1 })
+    setPartitionState({ leaderId: 2, leaderEpoch: 1 })
     await expect(appended).rejects.toMatchObject({ errorName: 'NOT_COORDINATOR' })
   })
 
   it('run periodic tasks until they are stopped', async () => {
-    const { fixture, shards, move, runCount } = start()
-    move({})
+    const { fixture, shards, move: setPartitionState, runCount } = start()
+    setPartitionState({})
     const shard = shards.require('key')
     await fixture.advance(250)
     expect(runCount()).toBe(2)
     shards.stop()
     await fixture.advance(250)
     expect([runCount(), shard.isClosed]).toEqual([2, true])
-    move({ leaderEpoch: 1 })
+    setPartitionState({ leaderEpoch: 1 })
     expect([...shards.all()]).toEqual([])
   })
 })

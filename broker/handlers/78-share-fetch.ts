@@ -144,7 +144,7 @@ async function acquireRecords(
     maxBytes: () => Math.min(limit, Math.max(0, MAX_UNSENT_FETCH_BYTES - buffers.leasedBytes)),
     maxRecords: request.maxRecords,
     batchSize: Math.max(1, request.batchSize),
-    isStrict: request.shareAcquireMode === RECORD_LIMIT_MODE,
+    isRecordLimitMode: request.shareAcquireMode === RECORD_LIMIT_MODE,
     allocate: lease.take,
     signal: context.session.closed,
   })

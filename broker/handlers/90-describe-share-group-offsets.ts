@@ -49,12 +49,15 @@ async function describe(
 ) {
   requireFeature(services.image, 'share.version')
   session.require('DESCRIBE', 'GROUP', groupId)
-  const [named, denied] = splitBy(
+  const [authorized, denied] = splitBy(
     services.groups.shareRequestsOf(groupId).partitionsToDescribe(groupId, topics),
     ({ topicName }) => session.authorize('DESCRIBE', 'TOPIC', topicName),
   )
   const describedPartitions = await Promise.all(
-    named.map(async (each) => ({ ...each, partitionResponse: await describeOne(groupId, each, services) })),
+    authorized.map(async (each) => ({
+      ...each,
+      partitionResponse: await describeOne(groupId, each, services),
+    })),
   ) // concurrency is bounded by the number of partitions
   // If the client asks for all topics, the response contains only the topics that it is authorized to describe.
   const failed = topics === null ? [] : denied
@@ -98,7 +101,10 @@ async function describeOne(
     const { startOffset, leaderEpoch, deliveryCompleteCount } = summary
     const hasBegun = startOffset !== NO_START_OFFSET && deliveryCompleteCount !== UNKNOWN_COUNT
     const lag = hasBegun
-      ? await lagOf({ topicName, partition, done: startOffset + deliveryCompleteCount }, services)
+      ? await lagOf(
+          { topicName, partition, completedOffsetCount: startOffset + deliveryCompleteCount },
+          services,
+        )
       : UNKNOWN_LAG
     return { ...partitionResponse, startOffset, leaderEpoch, lag }
   } catch (error) {
@@ -108,11 +114,15 @@ async function describeOne(
 }
 
 async function lagOf(
-  { topicName, partition, done }: { topicName: string; partition: number; done: number },
+  {
+    topicName,
+    partition,
+    completedOffsetCount,
+  }: { topicName: string; partition: number; completedOffsetCount: number },
   services: BrokerServices,
 ): Promise<number> {
   try {
-    return Math.max(0, (await services.share.ends.endOf(topicName, partition)) - done)
+    return Math.max(0, (await services.share.ends.endOf(topicName, partition)) - completedOffsetCount)
   } catch (error) {
     if (!(error instanceof KafkaError)) throw error
     return UNKNOWN_LAG // the partition has no leader, for example during an election

@@ -18,8 +18,8 @@ describe('API versions by Kafka release', () => {
   })
 
   it('never returns a lower maximum version for a newer release, except for APIs that Kafka removed', () => {
-    for (const { maxSince, name } of API_HISTORY) {
-      const maxVersions = KAFKA_RELEASES.flatMap((release) => maxSince[release] ?? []).filter(
+    for (const { maxVersionByRelease, name } of API_HISTORY) {
+      const maxVersions = KAFKA_RELEASES.flatMap((release) => maxVersionByRelease[release] ?? []).filter(
         (version) => version >= 0,
       )
       expect(maxVersions, name).toEqual([...maxVersions].sort((a, b) => a - b))

@@ -19,18 +19,18 @@ export class IndexFile {
   #isLoaded: boolean
   #needsTruncate = false
 
-  /** @param isFresh true when the file does not exist or must be ignored. Otherwise it is loaded on first use. */
+  /** @param startsEmpty true when the file does not exist or must be ignored. Otherwise it is loaded on first use. */
   constructor(options: {
     readonly path: string
     readonly entryBytes: number
     readonly handles: FileHandles
-    readonly isFresh: boolean
+    readonly startsEmpty: boolean
   }) {
     this.path = options.path
     this.entryBytes = options.entryBytes
     this.#handles = options.handles
-    this.#isLoaded = options.isFresh
-    this.#needsTruncate = options.isFresh
+    this.#isLoaded = options.startsEmpty
+    this.#needsTruncate = options.startsEmpty
   }
 
   get isLoaded(): boolean {

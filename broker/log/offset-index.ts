@@ -18,7 +18,7 @@ export class OffsetIndex {
     readonly path: string
     readonly baseOffset: number
     readonly handles: FileHandles
-    readonly isFresh: boolean
+    readonly startsEmpty: boolean
   }) {
     this.#baseOffset = options.baseOffset
     this.file = new IndexFile({ ...options, entryBytes: OFFSET_INDEX_ENTRY_BYTES })

@@ -418,18 +418,18 @@ export class Segment {
     this.#hasPartialWrite = false
   }
 
-  #createOffsetIndex(isFresh: boolean): OffsetIndex {
+  #createOffsetIndex(startsEmpty: boolean): OffsetIndex {
     return new OffsetIndex({
       path: this.pathOf('index'),
       baseOffset: this.baseOffset,
       handles: this.#handles,
-      isFresh,
+      startsEmpty,
     })
   }
 
-  #createTimeIndex(isFresh: boolean): TimeIndex {
+  #createTimeIndex(startsEmpty: boolean): TimeIndex {
     const path = this.pathOf('timeindex')
-    return new TimeIndex({ path, baseOffset: this.baseOffset, handles: this.#handles, isFresh })
+    return new TimeIndex({ path, baseOffset: this.baseOffset, handles: this.#handles, startsEmpty })
   }
 }
 

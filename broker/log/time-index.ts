@@ -21,7 +21,7 @@ export class TimeIndex {
     readonly path: string
     readonly baseOffset: number
     readonly handles: FileHandles
-    readonly isFresh: boolean
+    readonly startsEmpty: boolean
   }) {
     this.#baseOffset = options.baseOffset
     this.file = new IndexFile({ ...options, entryBytes: TIME_INDEX_ENTRY_BYTES })

@@ -22,7 +22,7 @@ const DECAY_INTERVAL_MS = 5 * SECOND_MS
 
 const PERCENTILES = ['50', '75', '95', '98', '99', '999'].map((digits) => ({
   name: `${digits}thPercentile`,
-  share: Number(`0.${digits}`),
+  quantile: Number(`0.${digits}`),
 }))
 
 /** A histogram with decaying percentiles. Count, minimum, maximum and mean cover all recorded values. */
@@ -71,8 +71,8 @@ export class Histogram {
     for (let index = 0; index < BUCKET_COUNT; index += 1) total += this.#weights[index] ?? 0
     let bucket = -1
     let weight = 0
-    for (const { name, share } of PERCENTILES) {
-      while (weight < total * share && bucket < BUCKET_COUNT - 1) weight += this.#weights[++bucket] ?? 0
+    for (const { name, quantile } of PERCENTILES) {
+      while (weight < total * quantile && bucket < BUCKET_COUNT - 1) weight += this.#weights[++bucket] ?? 0
       asBits[0] = (bucket + FIRST_BUCKET + 0.5) * 2 ** SHIFT
       attributes[name] = bucket <= 0 ? min : Math.max(min, Math.min(this.#max, asFloat[0] ?? 0))
     }

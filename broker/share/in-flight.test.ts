@@ -34,7 +34,7 @@ function acquire(
     .acquire({
       memberId: 'a',
       maxRecords: 500,
-      isStrict: false,
+      isRecordLimitMode: false,
       batchSize: 500,
       lockUntilMs: 1_000,
       spans,
@@ -72,7 +72,7 @@ describe('in-flight records', () => {
 
   it('are limited to the requested number in strict mode', () => {
     const inFlight = createInFlight()
-    expect(acquire(inFlight, 39, { maxRecords: 11, isStrict: true })).toEqual([[0, 10, 1]])
+    expect(acquire(inFlight, 39, { maxRecords: 11, isRecordLimitMode: true })).toEqual([[0, 10, 1]])
     expect(inFlight.nextFetchOffset()).toBe(11)
   })
 
@@ -263,7 +263,7 @@ describe('in-flight records of random members', () => {
           const acquiredRanges = acquire(inFlight, last, {
             memberId,
             maxRecords: 1 + random.below(30),
-            isStrict: random.below(2) === 0,
+            isRecordLimitMode: random.below(2) === 0,
             lockUntilMs: nowMs + 50 + random.below(100),
           })
           for (const [first = 0, end = -1, count = 0] of acquiredRanges) {

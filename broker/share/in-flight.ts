@@ -35,9 +35,13 @@ import type { StateBatch } from './state-batches.ts'
 /** A request to acquire records. */
 export interface AcquireOptions {
   readonly memberId: string
-  /** Maximum number of records. Unless `isStrict` is set, the limit is exceeded to include the whole last batch. */
+  /**
+   * Maximum number of records. Unless `isRecordLimitMode` is set, more records may be acquired, so that the last batch is
+   * complete.
+   */
   readonly maxRecords: number
-  readonly isStrict: boolean
+  /** True for the `record_limit` acquire mode (KIP-1206). */
+  readonly isRecordLimitMode: boolean
   /** Maximum number of records in an acquired range of the response. */
   readonly batchSize: number
   readonly lockUntilMs: number
@@ -118,7 +122,7 @@ export class InFlight {
     return this.#canGrow ? this.endOffset + 1 : null
   }
 
-  /** Acquires the available records of the spans for the member. */
+  /** Acquires the available records in the fetched batches for the member. */
   acquire(options: AcquireOptions): AcquiredRange[] {
     const acquiredRanges: AcquiredRange[] = []
     let remainingCount = options.maxRecords
@@ -126,13 +130,16 @@ export class InFlight {
       // The maximum number of in-flight records was reached, so later batches must wait.
       if (remainingCount <= 0 || span.first > this.endOffset + 1) break
       for (const piece of this.#availablePieces(Math.max(this.#startOffset, span.first), span.last)) {
-        if (options.isStrict && remainingCount <= 0) break
+        if (options.isRecordLimitMode && remainingCount <= 0) break
         const maxAfterFailures = limitAfterFailures(piece, sizeOf(span), this.#limits().maxDeliveryCount)
         // Records that have failed repeatedly are delivered on their own, so that a poison record does not make others
         // fail with it.
         if (maxAfterFailures !== null && acquiredRanges.length > 0)
           return this.#mergeAfterAcquire(acquiredRanges)
-        const maxCount = Math.min(options.isStrict ? remainingCount : Infinity, maxAfterFailures ?? Infinity)
+        const maxCount = Math.min(
+          options.isRecordLimitMode ? remainingCount : Infinity,
+          maxAfterFailures ?? Infinity,
+        )
         const last = Math.min(piece.last, piece.first + maxCount - 1)
         const deliveryCount = piece.deliveryCount + 1
         const { memberId, lockUntilMs } = options
@@ -166,7 +173,7 @@ export class InFlight {
     const id = this.#newTransition()
     for (const { range, state } of changes) {
       if (state === 'renewed') this.#replace({ ...range, lockUntilMs: renewUntilMs })
-      else this.#replace({ ...range, pendingTransition: { transition: id, state } })
+      else this.#replace({ ...range, pendingTransition: { transitionId: id, state } })
     }
     this.#merge()
     return this.#transitionOf(id)
@@ -178,7 +185,7 @@ export class InFlight {
     for (const range of this.#ranges.slice()) {
       if (range.memberId !== memberId || range.pendingTransition !== null) continue
       const state = this.#availableOrArchived(range.deliveryCount)
-      this.#replace({ ...range, pendingTransition: { transition: id, state } })
+      this.#replace({ ...range, pendingTransition: { transitionId: id, state } })
     }
     this.#merge()
     return this.#transitionOf(id)
@@ -329,7 +336,7 @@ export class InFlight {
   #transitionOf(id: number): Transition {
     const changes: StateBatch[] = []
     for (const range of this.#ranges) {
-      if (range.pendingTransition?.transition !== id) continue
+      if (range.pendingTransition?.transitionId !== id) continue
       changes.push(toStateBatch({ ...range, state: range.pendingTransition.state }))
     }
     return { id, changes }
@@ -337,7 +344,7 @@ export class InFlight {
 
   #finish(id: number, change: (range: Range, pending: PendingTransition) => Range): void {
     this.#ranges = this.#ranges.map((range) =>
-      range.pendingTransition?.transition === id ? change(range, range.pendingTransition) : range,
+      range.pendingTransition?.transitionId === id ? change(range, range.pendingTransition) : range,
     )
   }
 
@@ -412,9 +419,9 @@ export class InFlight {
  * throttleRecordsDeliveryLimit.
  */
 function limitAfterFailures(piece: Range, batchSize: number, maxDeliveryCount: number): number | null {
-  const limit = Math.max(2, Math.ceil(maxDeliveryCount / 2))
+  const throttleThreshold = Math.max(2, Math.ceil(maxDeliveryCount / 2))
   const { deliveryCount } = piece
   if (maxDeliveryCount > 2 && deliveryCount === maxDeliveryCount - 1) return 1
-  if (deliveryCount < limit) return null
-  return Math.max(1, Math.floor(batchSize / 2 ** (deliveryCount - limit + 1)))
+  if (deliveryCount < throttleThreshold) return null
+  return Math.max(1, Math.floor(batchSize / 2 ** (deliveryCount - throttleThreshold + 1)))
 }

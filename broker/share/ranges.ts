@@ -9,7 +9,7 @@ export const RECORD_STATE_IDS = { available: 0, acquired: 1, acknowledged: 2, ar
 
 /** A state change that the share coordinator is storing. */
 export interface PendingTransition {
-  readonly transition: number
+  readonly transitionId: number
   readonly state: RecordState
 }
 
@@ -74,7 +74,7 @@ export function canMerge(a: Range, b: Range): boolean {
     a.deliveryCount === b.deliveryCount &&
     a.memberId === b.memberId &&
     a.lockUntilMs === b.lockUntilMs &&
-    a.pendingTransition?.transition === b.pendingTransition?.transition &&
+    a.pendingTransition?.transitionId === b.pendingTransition?.transitionId &&
     a.pendingTransition?.state === b.pendingTransition?.state
   )
 }

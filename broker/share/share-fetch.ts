@@ -21,7 +21,7 @@ export interface ShareFetchOptions {
   readonly maxBytes: () => number
   readonly maxRecords: number
   readonly batchSize: number
-  readonly isStrict: boolean
+  readonly isRecordLimitMode: boolean
   readonly allocate: Allocate
   /** Aborts when the client disconnects. */
   readonly signal: AbortSignal
@@ -115,7 +115,7 @@ function acquireAll(targets: readonly FetchTarget[], options: ShareFetchOptions)
         minOneMessage: !hasRecords,
         maxRecords: remainingRecords,
         batchSize: options.batchSize,
-        isStrict: options.isStrict,
+        isRecordLimitMode: options.isRecordLimitMode,
         allocate: options.allocate,
       })
       remainingBytes -= result.records.length

@@ -44,7 +44,7 @@ export interface ShareRead {
   readonly minOneMessage: boolean
   readonly maxRecords: number
   readonly batchSize: number
-  readonly isStrict: boolean
+  readonly isRecordLimitMode: boolean
   readonly allocate?: Allocate
 }
 
@@ -142,7 +142,7 @@ export class SharePartition {
         memberId: request.memberId,
         maxRecords: request.maxRecords,
         batchSize: request.batchSize,
-        isStrict: request.isStrict,
+        isRecordLimitMode: request.isRecordLimitMode,
         lockUntilMs: clock.monotonicMs() + config().recordLockDurationMs,
         spans,
       })

@@ -19,7 +19,7 @@ function apiOf(key: number): NonNullable<ReturnType<typeof apiByKey.get>> {
 }
 
 describe('requestHeaderVersion and responseHeaderVersion', () => {
-  it('return the header version of flexible and other API versions', () => {
+  it('return the header version for flexible and non-flexible API versions', () => {
     expect(requestHeaderVersion(apiOf(3), 8)).toBe(1)
     expect(requestHeaderVersion(apiOf(3), 9)).toBe(2)
     expect(responseHeaderVersion(apiOf(3), 8)).toBe(0)

@@ -52,7 +52,10 @@ function toConfigEntry(config: ConfigDescription): ConfigEntry {
   }
 }
 
-/** Milliseconds per unit of broker configs. For example, `log.retention.hours` is a synonym of `retention.ms`. */
+/**
+ * Factors that convert broker configs in hours or minutes to milliseconds. For example, `log.retention.hours` is a
+ * synonym of `retention.ms`.
+ */
 const UNITS_MS: readonly (readonly [string, number])[] = [
   ['.hours', 3_600_000],
   ['.minutes', 60_000],

@@ -8,8 +8,8 @@ import { systemRuntime } from '#broker'
 import { silentLogger } from '#broker/base/logger'
 import { ConnectionId } from '#contract/values'
 import { Database } from '../store/database.ts'
-import type { Sample } from './history/compare-sweeps.ts'
 import { HISTORY_SCHEMA, HistoryStore } from './history/history-store.ts'
+import type { Sample } from './history/snapshot-samples.ts'
 import { SNAPSHOTS_SCHEMA, Snapshots } from './offsets/snapshots.ts'
 
 const CONNECTION = ConnectionId.parse('disk')

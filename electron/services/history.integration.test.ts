@@ -48,7 +48,7 @@ describe('the sampler', () => {
       connectedIds: () => [connectionId],
       client: () => client,
     })
-    const service = createHistoryService({ store, clock, last: (id) => sampler.last(id) })
+    const service = createHistoryService({ store, clock, latestSnapshot: (id) => sampler.latestSnapshot(id) })
     const sampleCount = async () =>
       (await database.run('SELECT * FROM history_partitions WHERE lag IS NOT NULL')).length
     clock.advance(SAMPLE_INTERVAL_MS)

@@ -21,7 +21,7 @@ export function BackendGate({ children }: { readonly children: ReactNode }) {
       {failedAttempts >= 3 && (
         <p className="secondary">
           The Loupe process is not reachable. Start it again with <span className="mono">npm start</span>. If
-          it prints an address, open that address: it contains the key for this page.
+          it prints an address, open that address: it contains the access token for this page.
         </p>
       )}
       {failedAttempts >= 3 && (
@@ -44,12 +44,15 @@ function AuthErrorNotice({
   return (
     <div className="link-gate" role="alert">
       <p className="link-gate-title">
-        {authError === 'no-key' ? 'This address has no key' : 'The key in this address is not valid'}
+        {authError === 'no-key'
+          ? 'This address has no access token'
+          : 'The access token in this address is not valid'}
       </p>
       <p className="secondary">
-        Loupe is running, but it accepts only pages with its current key. Open the complete address that Loupe
-        printed in its terminal: <span className="mono">{window.location.origin}/#token=…</span>.{' '}
-        {authError === 'wrong-key' && 'Loupe creates a new key at every start, so old addresses do not work.'}
+        Loupe is running, but it accepts only pages with its current access token. Open the complete address
+        that Loupe printed in its terminal: <span className="mono">{window.location.origin}/#token=…</span>.{' '}
+        {authError === 'wrong-key' &&
+          'Loupe creates a new token at every start, so old addresses do not work.'}
       </p>
       <button type="button" className="button button--default" onClick={onRetry}>
         Try again

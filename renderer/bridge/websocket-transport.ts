@@ -55,8 +55,8 @@ export async function openWebSocketTransport(
 export type AuthError = 'no-key' | 'wrong-key'
 
 const AUTH_ERROR_MESSAGES: Readonly<Record<AuthError, string>> = {
-  'no-key': 'The address of this page has no key. Loupe prints the address with its key when it starts.',
-  'wrong-key': 'The key of this page is not valid. Loupe creates a new key at every start.',
+  'no-key': 'The address of this page has no access token. Loupe prints the complete address when it starts.',
+  'wrong-key': 'The access token of this page is not valid. Loupe creates a new token at every start.',
 }
 
 /** Returns why the token was rejected, or null if `openWebSocketTransport` failed for another reason. */

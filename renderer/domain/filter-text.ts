@@ -10,7 +10,7 @@ export interface FilterPart<Row> {
   /**
    * True if the test needs lazily loaded statistics, such as the lag. The list must then load them for all rows.
    */
-  readonly needsFigures?: boolean
+  readonly needsStats?: boolean
   readonly problem?: string
 }
 
@@ -24,7 +24,7 @@ export interface FilterLanguage<Row, Part extends FilterPart<Row>> {
 
 export interface Filter<Row, Part extends FilterPart<Row> = FilterPart<Row>> {
   readonly test: (row: Row) => boolean
-  readonly needsFigures: boolean
+  readonly needsStats: boolean
   /** The reason why the filter is invalid, or null. */
   readonly problem: string | null
   readonly parts: readonly (Part | FilterPart<Row>)[]
@@ -48,7 +48,7 @@ export function parseFilter<Row, Part extends FilterPart<Row>>(
   const parts = filterWords(text).map((token) => parseToken(token, language))
   return {
     test: (row) => parts.every((part) => part.test?.(row) ?? true),
-    needsFigures: parts.some((part) => part.needsFigures === true),
+    needsStats: parts.some((part) => part.needsStats === true),
     problem: parts.find((part) => part.problem !== undefined)?.problem ?? null,
     parts,
   }
@@ -86,14 +86,14 @@ function ownValue<T>(record: Readonly<Record<string, T>>, key: string): T | unde
  */
 export function numberOperator<Row>(
   name: string,
-  options: { readonly valueOf: (row: Row) => number | null | undefined; readonly needsFigures: boolean },
+  options: { readonly valueOf: (row: Row) => number | null | undefined; readonly needsStats: boolean },
 ): (value: string) => FilterPart<Row> {
   return (value) => {
     if (/^[<>=]*$/.test(value)) return {}
     const comparison = parseComparison(value)
     if (comparison === null) return { problem: `${name}:${value} is not a comparison. Example: ${name}:>10.` }
     return {
-      needsFigures: options.needsFigures,
+      needsStats: options.needsStats,
       test: (row) => {
         const found = options.valueOf(row)
         return found !== null && found !== undefined && comparison(found)
@@ -108,13 +108,13 @@ export function numberOperator<Row>(
  */
 export function textOperator<Row>(options: {
   readonly valueOf: (row: Row) => readonly string[]
-  readonly needsFigures: boolean
+  readonly needsStats: boolean
 }): (value: string) => FilterPart<Row> {
   return (value) => {
     if (value === '') return {}
     const lower = value.toLowerCase()
     return {
-      needsFigures: options.needsFigures,
+      needsStats: options.needsStats,
       test: (row) => options.valueOf(row).some((text) => text.toLowerCase().includes(lower)),
     }
   }

@@ -3,7 +3,7 @@ import { missingGroupsText } from './missing-groups-text.ts'
 import './domain.css'
 
 /** Warns above a list of groups that the list may be incomplete, because some brokers did not respond. */
-export function MissingGroupsStrip({ brokerIds }: { readonly brokerIds: readonly number[] }) {
+export function MissingGroupsBanner({ brokerIds }: { readonly brokerIds: readonly number[] }) {
   if (brokerIds.length === 0) return null
   return (
     <p className="notice-strip" role="status">

@@ -4,7 +4,7 @@ import { historyQueries } from './queries.ts'
 import './domain.css'
 
 /** Warns above the history charts while new samples cannot be stored. */
-export function UnsavedSamplesStrip() {
+export function UnsavedSamplesBanner() {
   const { data: problem = null } = useQuery(historyQueries.storageProblem(useClient()))
   if (problem === null) return null
   return (

@@ -3,12 +3,7 @@ import { MAX_STATS_TOPICS, type TopicStats } from '#contract/topics'
 import { useClient } from '../bridge/client-context.tsx'
 import { useConnectionId } from './connection-context.tsx'
 import { topicQueries } from './queries.ts'
-import {
-  type FigureRequest,
-  type FigureSource,
-  type FiguresView,
-  useBatchedFigures,
-} from './use-batched-figures.ts'
+import { type StatsRequest, type StatsSource, type StatsView, useBatchedStats } from './use-batched-stats.ts'
 
 const VISIBLE_REFRESH_MS = 5_000
 
@@ -16,18 +11,18 @@ const VISIBLE_REFRESH_MS = 5_000
  * Loads the statistics of topics. Visible topics are refreshed every five seconds. Other topics are loaded only if a
  * sort order or a filter needs them.
  */
-export function useTopicStats(request: FigureRequest): FiguresView<TopicStats> {
+export function useTopicStats(request: StatsRequest): StatsView<TopicStats> {
   const client = useClient()
   const connectionId = useConnectionId()
   const source = useMemo(
-    (): FigureSource<TopicStats> => ({
+    (): StatsSource<TopicStats> => ({
       queryKey: [...topicQueries.all(connectionId), 'stats'],
       maxBatch: MAX_STATS_TOPICS,
-      viewAgeMs: VISIBLE_REFRESH_MS,
+      visibleMaxAgeMs: VISIBLE_REFRESH_MS,
       read: (names, signal) => client.topics.stats({ connectionId, names }, { signal }),
       nameOf: ({ name }) => name,
     }),
     [client, connectionId],
   )
-  return useBatchedFigures(source, request)
+  return useBatchedStats(source, request)
 }

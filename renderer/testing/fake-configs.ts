@@ -124,7 +124,7 @@ export function fakeTopicConfigs(overrides: ReadonlyMap<string, string>): Config
 }
 
 export function fakeBrokerConfigs(node: { readonly id: number; readonly port: number }): ConfigEntry[] {
-  const set: Readonly<Record<string, string>> = {
+  const staticConfigs: Readonly<Record<string, string>> = {
     'node.id': String(node.id),
     'advertised.listeners': `PLAINTEXT://127.0.0.1:${node.port}`,
     'default.replication.factor': '3',
@@ -135,9 +135,9 @@ export function fakeBrokerConfigs(node: { readonly id: number; readonly port: nu
     name,
     type,
     documentation,
-    value: type === 'PASSWORD' ? null : (set[name] ?? defaultValue),
-    source: name in set ? 'static' : 'default',
-    isReadOnly: name in set,
+    value: type === 'PASSWORD' ? null : (staticConfigs[name] ?? defaultValue),
+    source: name in staticConfigs ? 'static' : 'default',
+    isReadOnly: name in staticConfigs,
     isSensitive: type === 'PASSWORD',
     defaultValue: type === 'PASSWORD' ? null : defaultValue,
     synonyms: [],

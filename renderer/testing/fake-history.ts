@@ -1,5 +1,5 @@
 import type { AppClient } from '#contract'
-import type { GroupFigures } from '#contract/history'
+import type { GroupStats } from '#contract/history'
 import { nowMs } from '../lib/now.ts'
 import type { FakeContext } from './fake-context.ts'
 import { detailOf, groupOf } from './fake-groups.ts'
@@ -25,7 +25,7 @@ function timesOf({ fromMs, toMs, pointCount }: Range) {
 
 export function fakeHistory({ cluster, simulateRequest }: FakeContext): AppClient['history'] {
   const rateOf = (topic: string) => cluster.topics.get(topic)?.recordsPerSec ?? 0
-  const figuresOf = (groupId: string): GroupFigures => {
+  const statsOf = (groupId: string): GroupStats => {
     const group = groupOf(cluster, groupId)
     const { lagRecords, members } = detailOf(cluster, group)
     const writtenPerSecond = group.topics.reduce((sum, topic) => sum + rateOf(topic), 0)
@@ -51,19 +51,19 @@ export function fakeHistory({ cluster, simulateRequest }: FakeContext): AppClien
     groups: async (_input, options) => {
       await simulateRequest(options?.signal)
       return cluster.groups
-        .map(({ groupId }) => figuresOf(groupId))
+        .map(({ groupId }) => statsOf(groupId))
         .toSorted((a, b) => (b.lagRecords ?? -1) - (a.lagRecords ?? -1))
     },
     group: async ({ groupId, partition, ...range }, options) => {
       await simulateRequest(options?.signal)
-      const figures = figuresOf(groupId)
+      const stats = statsOf(groupId)
       const { partitions } = detailOf(cluster, groupOf(cluster, groupId))
       const lag =
         (partition === null
-          ? figures.lagRecords
+          ? stats.lagRecords
           : partitions.find((one) => one.topic === partition.topic && one.partition === partition.partition)
               ?.lagRecords) ?? 0
-      const written = figures.writtenPerSecond ?? 0
+      const written = stats.writtenPerSecond ?? 0
       return {
         points: timesOf(range).map(({ timeMs, position }) => {
           const isEmpty = position > EMPTY.from && position < EMPTY.to
@@ -89,7 +89,7 @@ export function fakeHistory({ cluster, simulateRequest }: FakeContext): AppClien
                 },
               ],
         ),
-        figures,
+        stats,
       }
     },
     members: async ({ groupId, fromMs, toMs }, options) => {

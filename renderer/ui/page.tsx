@@ -61,7 +61,7 @@ export function PageScroll({ children }: { readonly children: ReactNode }) {
 }
 
 /** A number with its label. */
-export function Figure({ label, children }: { readonly label: string; readonly children: ReactNode }) {
+export function Stat({ label, children }: { readonly label: string; readonly children: ReactNode }) {
   return (
     <span className="figure">
       <span className="figure-value">{children}</span> <span className="figure-label">{label}</span>

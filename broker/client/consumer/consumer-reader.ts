@@ -55,8 +55,8 @@ export class ConsumerReader {
   }
 
   /** Sends the fetches that are due. */
-  advance(): void {
-    this.#reader.advance()
+  sendFetches(): void {
+    this.#reader.sendFetches()
   }
 
   /** Returns at most `limit` fetched records. @throws KafkaError for errors that the caller must handle. */

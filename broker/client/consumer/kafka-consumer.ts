@@ -125,7 +125,7 @@ export class KafkaConsumer implements Consumer {
         const nextTaskMs = this.#advance()
         const records = this.#reader.take(this.#options.maxPollRecords ?? DEFAULT_MAX_POLL_RECORDS)
         if (records.length > 0) {
-          this.#reader.advance()
+          this.#reader.sendFetches()
           return records
         }
         this.#throwFailure()
@@ -222,7 +222,7 @@ export class KafkaConsumer implements Consumer {
     }
     const taskAtMs =
       this.#task === null && this.#taskNotBeforeMs > nowMs ? this.#taskNotBeforeMs : Number.POSITIVE_INFINITY
-    this.#reader.advance()
+    this.#reader.sendFetches()
     return taskAtMs
   }
 

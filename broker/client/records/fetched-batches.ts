@@ -13,7 +13,7 @@ import type { FetchedPartition, Isolation } from '../client-types.ts'
 /**
  * Receives a record and its batch. Return false to stop after this record. Return the string 'again' to stop without
  * consuming it: the next `read` then starts with the same record. The record view is reused between calls. `isAborted`
- * is true only if `flagsAborted` is set.
+ * is true only if `markAbortedRecords` is set.
  */
 export type RecordVisitor = (record: RecordView, batch: BatchHeader, isAborted: boolean) => boolean | 'again'
 
@@ -46,7 +46,7 @@ export class FetchedBatches {
   readonly #records: Buffer
   readonly #batches: readonly BatchHeader[]
   readonly #abortedTransactions: AbortedTransactionFilter | null
-  readonly #flagsAborted: boolean
+  readonly #markAbortedRecords: boolean
   #nextBatchIndex = 0
   #openBatch: OpenBatch | null = null
   #nextOffset: number
@@ -58,7 +58,7 @@ export class FetchedBatches {
       readonly offset: number
       readonly isolation: Isolation
       /** If true, `readCommitted` also returns aborted records, flagged with `isAborted`. */
-      readonly flagsAborted?: boolean
+      readonly markAbortedRecords?: boolean
     },
   ) {
     this.#records = partition.records
@@ -67,7 +67,7 @@ export class FetchedBatches {
       options.isolation === 'readCommitted'
         ? new AbortedTransactionFilter(partition.abortedTransactions)
         : null
-    this.#flagsAborted = options.flagsAborted ?? false
+    this.#markAbortedRecords = options.markAbortedRecords ?? false
     this.#nextOffset = options.offset
     const last = this.#batches.at(-1)
     this.sizeBytes = last === undefined ? 0 : last.position + last.sizeBytes
@@ -157,7 +157,11 @@ export class FetchedBatches {
         throw new KafkaError('CORRUPT_MESSAGE', 'the checksum of the batch does not match')
       }
       const isAborted = this.#abortedTransactions?.isAborted(this.#records, batch) ?? false
-      if ((!isAborted || this.#flagsAborted) && !batch.isControl && batch.lastOffset >= this.#nextOffset) {
+      if (
+        (!isAborted || this.#markAbortedRecords) &&
+        !batch.isControl &&
+        batch.lastOffset >= this.#nextOffset
+      ) {
         const records = new BatchRecords(this.#records, batch)
         this.#nextBatchIndex += 1
         return { batch, records, isAborted, decodedEndOffset: batch.baseOffset, repeatsRecord: false }

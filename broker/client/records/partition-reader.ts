@@ -27,7 +27,7 @@ export class PartitionReader implements TopicPartition {
   notBeforeMs = 0
   /** Monotonic time when the fetches started to fail. Null if the last fetch succeeded. */
   failingSinceMs: number | null = null
-  /** True once the reader has reached the last stable offset and more records follow. Only set with `flagsAborted`. */
+  /** True once the reader has reached the last stable offset and more records follow. Only set with `markAbortedRecords`. */
   isBeyondStableOffset = false
   /** Increases with every `seek`. Responses to earlier fetches are ignored. */
   seekCount = 0

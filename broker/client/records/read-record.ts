@@ -60,7 +60,7 @@ export async function readRecord(
   let foundRecord: FoundRecord | null = null
   try {
     while (foundRecord === null && !partition.isAtEnd) {
-      reader.advance()
+      reader.sendFetches()
       partition.read((record, batch) => {
         foundRecord = { record, batch, topicId: partition.topicId }
         return false

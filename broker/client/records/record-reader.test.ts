@@ -101,7 +101,7 @@ function createReader(cluster: ScriptedCluster, options: Partial<RecordReaderOpt
     maxWaitMs: 100,
     outOfRange: 'continue',
     fetchTimeoutMs: 1_000,
-    onChange: () => reader.advance(),
+    onChange: () => reader.sendFetches(),
     onFailure: (_partition, { error }) => failures.push(error),
     ...options,
   })
@@ -113,7 +113,7 @@ function createReader(cluster: ScriptedCluster, options: Partial<RecordReaderOpt
         values.push(String(view.value()))
         return values.length < count
       })
-      reader.advance()
+      reader.sendFetches()
       await nextTurn()
       clock.advance(10)
     }
@@ -144,7 +144,7 @@ describe('a record reader', () => {
     const cluster = new ScriptedCluster()
     const { reader, clock } = createReader(cluster)
     reader.open({ topic: 't', partition: 0 }, { offset: 0 })
-    reader.advance()
+    reader.sendFetches()
     for (let attempt = 0; attempt < 20; attempt += 1) {
       await nextTurn()
       clock.advance(100)
@@ -199,7 +199,7 @@ describe('a record reader', () => {
       onTopicMetadata: ({ partitions }) => counts.push(partitions.length),
     })
     reader.open({ topic: 't', partition: 0 }, { offset: 10 })
-    reader.advance()
+    reader.sendFetches()
     await nextTurn()
     cluster.leaders = [1, 1]
     for (let attempt = 0; attempt < 30; attempt += 1) {
@@ -219,7 +219,7 @@ describe('a record reader', () => {
       onFailure: (_partition, failure) => failingForMs.push(failure.failingForMs),
     })
     reader.open({ topic: 't', partition: 0 }, { offset: 0 })
-    reader.advance()
+    reader.sendFetches()
     for (let attempt = 0; attempt < 500; attempt += 1) {
       await nextTurn()
       clock.advance(10)

@@ -3,7 +3,7 @@
  *
  * There is at most one fetch per leader in flight. After an election, the reader continues at the new leader. If a
  * topic is deleted and re-created, the reader does not continue in the new topic. It retries failed fetches. The caller
- * must call `advance` after each `onChange`, to send the fetches that are due.
+ * must call `sendFetches` after each `onChange`, to send the fetches that are due.
  */
 import type { CancelTimer, Clock } from '../../base/clock.ts'
 import type { Random } from '../../base/random.ts'
@@ -74,7 +74,7 @@ export interface RecordReaderOptions {
    * With `readUncommitted`, flags the records of aborted transactions. Brokers list these transactions only for
    * `readCommitted`, so the reader uses `readCommitted` up to the last stable offset.
    */
-  readonly flagsAborted?: boolean
+  readonly markAbortedRecords?: boolean
   /** Maximum time that the leader waits for records. */
   readonly maxWaitMs: number
   /** Timeout for one fetch, including `maxWaitMs`. */
@@ -86,7 +86,7 @@ export interface RecordReaderOptions {
    * `continue` at the nearest offset, or `report` the failure OFFSET_OUT_OF_RANGE to the listener.
    */
   readonly outOfRange: 'continue' | 'report'
-  /** Called when records have arrived or a fetch is due. The listener must call `advance`, and then read. */
+  /** Called when records have arrived or a fetch is due. The listener must call `sendFetches`, and then read. */
   readonly onChange: () => void
   /**
    * Called when a fetch has failed. The reader retries after a pause. The listener can seek, pause or remove the
@@ -163,7 +163,7 @@ export class RecordReader {
   }
 
   /** Sends a fetch to every leader that has fetchable partitions and no fetch in flight. */
-  advance(): void {
+  sendFetches(): void {
     if (this.#closeController.signal.aborted) return
     const { runtime, refreshIntervalMs } = this.#options
     const nowMs = runtime.clock.monotonicMs()
@@ -207,8 +207,8 @@ export class RecordReader {
   }
 
   #isolationOf({ isBeyondStableOffset }: PartitionReader): Isolation {
-    const { isolation, flagsAborted } = this.#options
-    return flagsAborted === true && !isBeyondStableOffset ? 'readCommitted' : isolation
+    const { isolation, markAbortedRecords } = this.#options
+    return markAbortedRecords === true && !isBeyondStableOffset ? 'readCommitted' : isolation
   }
 
   /** Returns null if the leader is unknown. */
@@ -302,8 +302,8 @@ export class RecordReader {
   }
 
   /**
-   * True if offsets of the range are missing because the log was truncated or the new leader has not caught up yet.
-   * Only the first partition of a fetch is guaranteed to receive all available records.
+   * True if the log ends before the requested end offset, because it was truncated or the new leader has not caught up.
+   * Call it only for the first partition of a fetch: the others can be empty because the response was full.
    */
   #endsTooEarly({ partition, offset }: SentFetch, response: FetchedPartition): boolean {
     const isBounded = partition.endOffset !== Number.POSITIVE_INFINITY
@@ -353,11 +353,11 @@ export class RecordReader {
     partition.logEndOffset = this.#readableEndOffset(response)
     try {
       const isolation = this.#isolationOf(partition)
-      const { flagsAborted = false } = this.#options
-      const batches = new FetchedBatches(response, { offset, isolation, flagsAborted })
+      const { markAbortedRecords = false } = this.#options
+      const batches = new FetchedBatches(response, { offset, isolation, markAbortedRecords })
       partition.failingSinceMs = null
       if (response.records.length === 0) {
-        partition.isBeyondStableOffset = flagsAborted && response.highWatermark > offset
+        partition.isBeyondStableOffset = markAbortedRecords && response.highWatermark > offset
         return
       }
       if (!batches.isIncomplete) {

@@ -1,18 +1,18 @@
 /** The `history` service: the lag and rates of groups and topics over time, computed from stored samples. */
 import type { Clock } from '#broker/base/clock'
 import type { AppServices } from '#contract'
-import type { GroupFigures, GroupPoint } from '#contract/history'
+import type { GroupPoint, GroupStats } from '#contract/history'
 import type { ConnectionId } from '#contract/values'
 import { sumOfLags } from '../group-offsets.ts'
-import { CLUSTER, type SeriesName } from './compare-sweeps.ts'
 import { type Bucket, type BucketRange, FULL_DETAIL_S, type HistoryStore } from './history-store.ts'
-import type { GroupSample, Sweep } from './read-sweep.ts'
+import type { GroupSample, OffsetsSnapshot } from './read-snapshot.ts'
 import { SAMPLE_INTERVAL_MS } from './sampler.ts'
+import { CLUSTER, type SeriesName } from './snapshot-samples.ts'
 
 const HOUR_S = 3_600
 
 /** Current rates are averaged over this period. */
-const RATE_S = 60
+const RATE_WINDOW_S = 60
 
 /** How far back to search for the age of the oldest unread record. Beyond this, the reported age is a lower bound. */
 const MAX_AGE_S = 6 * HOUR_S
@@ -30,11 +30,15 @@ interface TimeRange {
 export interface HistoryDependencies {
   readonly store: HistoryStore
   readonly clock: Clock
-  /** Returns the latest sweep of a connection. */
-  readonly last: (connectionId: ConnectionId) => Sweep | null
+  /** Returns the latest snapshot of the offsets and groups of a cluster. */
+  readonly latestSnapshot: (connectionId: ConnectionId) => OffsetsSnapshot | null
 }
 
-export function createHistoryService({ store, clock, last }: HistoryDependencies): AppServices['history'] {
+export function createHistoryService({
+  store,
+  clock,
+  latestSnapshot,
+}: HistoryDependencies): AppServices['history'] {
   const nowS = () => Math.round(clock.nowMs() / 1_000)
 
   const bucketsOf = (range: TimeRange): BucketRange => {
@@ -57,7 +61,7 @@ export function createHistoryService({ store, clock, last }: HistoryDependencies
     }))
   }
 
-  const figuresOf = async (connectionId: ConnectionId, groups: readonly GroupSample[], timeMs: number) => {
+  const groupStatsOf = async (connectionId: ConnectionId, groups: readonly GroupSample[], timeMs: number) => {
     const totals = groups.map(({ groupId }): SeriesName => ({ groupId, topic: '', partition: -1 }))
     const lastS = Math.round(timeMs / 1_000)
     const largestLagSeries = groups.map(partitionWithLargestLag)
@@ -65,8 +69,8 @@ export function createHistoryService({ store, clock, last }: HistoryDependencies
       names: largestLagSeries.flatMap((partition) => partition ?? []),
       sinceS: lastS - HOUR_S,
     })
-    const rates = await store.rates(connectionId, { names: totals, sinceS: lastS - RATE_S })
-    return groups.map((group, index): GroupFigures => {
+    const rates = await store.rates(connectionId, { names: totals, sinceS: lastS - RATE_WINDOW_S })
+    return groups.map((group, index): GroupStats => {
       const { consumed = null, produced = null } = rates.get(totals[index] ?? CLUSTER) ?? {}
       const { lagRecords } = sumOfLags(group.partitions.map((partition) => partition.lagRecords))
       return {
@@ -86,28 +90,31 @@ export function createHistoryService({ store, clock, last }: HistoryDependencies
     })
   }
 
-  /** The statistics of all groups, computed once for each sweep. */
-  const figuresBySweep = new WeakMap<Sweep, Promise<GroupFigures[]>>()
+  /** The statistics of all groups, computed once per snapshot. */
+  const statsBySnapshot = new WeakMap<OffsetsSnapshot, Promise<GroupStats[]>>()
 
   return {
     storageProblem: async () => store.storageProblem,
     groups: async ({ connectionId }) => {
-      const sweep = last(connectionId)
-      if (sweep === null) return []
-      const sweepFigures = figuresBySweep.get(sweep) ?? figuresOf(connectionId, sweep.groups, sweep.timeMs)
-      figuresBySweep.set(sweep, sweepFigures)
-      const figures = await sweepFigures
-      return figures.toSorted((a, b) => (b.lagRecords ?? -1) - (a.lagRecords ?? -1))
+      const snapshot = latestSnapshot(connectionId)
+      if (snapshot === null) return []
+      const snapshotStats =
+        statsBySnapshot.get(snapshot) ?? groupStatsOf(connectionId, snapshot.groups, snapshot.timeMs)
+      statsBySnapshot.set(snapshot, snapshotStats)
+      const stats = await snapshotStats
+      return stats.toSorted((a, b) => (b.lagRecords ?? -1) - (a.lagRecords ?? -1))
     },
     group: async ({ connectionId, groupId, partition, ...range }) => {
       const buckets = bucketsOf(range)
       const groupSeries: SeriesName = { groupId, topic: '', partition: -1 }
       const series = partition === null ? groupSeries : { groupId, ...partition }
       const points = await pointsOf(connectionId, series, buckets)
-      const sweep = last(connectionId)
-      const sample = sweep?.groups.find((group) => group.groupId === groupId)
-      const [figures = null] =
-        sweep === null || sample === undefined ? [] : await figuresOf(connectionId, [sample], sweep.timeMs)
+      const snapshot = latestSnapshot(connectionId)
+      const sample = snapshot?.groups.find((group) => group.groupId === groupId)
+      const [stats = null] =
+        snapshot === null || sample === undefined
+          ? []
+          : await groupStatsOf(connectionId, [sample], snapshot.timeMs)
       return {
         points: points.map(
           ({ timeMs, bucket }): GroupPoint => ({
@@ -118,10 +125,10 @@ export function createHistoryService({ store, clock, last }: HistoryDependencies
           }),
         ),
         behind:
-          sweep === null || sample === undefined
+          snapshot === null || sample === undefined
             ? []
-            : await readUnreadAges(store, { connectionId, sample, timeMs: sweep.timeMs }),
-        figures,
+            : await readUnreadAges(store, { connectionId, sample, timeMs: snapshot.timeMs }),
+        stats,
       }
     },
     members: async ({ connectionId, groupId, fromMs, toMs }) => {

@@ -6,10 +6,10 @@ import { ManualClock } from '#broker/base/clock'
 import { silentLogger } from '#broker/base/logger'
 import { ConnectionId } from '#contract/values'
 import { Database } from '../../store/database.ts'
-import { compareSweeps } from './compare-sweeps.ts'
 import { createHistoryService } from './history-service.ts'
 import { HISTORY_SCHEMA, HistoryStore } from './history-store.ts'
-import type { Sweep } from './read-sweep.ts'
+import type { OffsetsSnapshot } from './read-snapshot.ts'
+import { samplesBetween } from './snapshot-samples.ts'
 
 const CONNECTION = ConnectionId.parse('shop')
 const START_MS = 1_700_000_000_000
@@ -33,7 +33,7 @@ afterEach(async () => {
 const BILLING = { clientId: 'billing-1', host: '10.0.0.1' }
 
 /** 100 records are written each second to `orders-0`; the group `billing` has the given lag. */
-function sweepAt(index: number, lagRecords: number, isConnected = true): Sweep {
+function snapshotAt(index: number, lagRecords: number, isConnected = true): OffsetsSnapshot {
   return {
     timeMs: START_MS + index * INTERVAL_MS,
     endOffsets: new Map([['orders/0', 1_000 * index + 5_000]]),
@@ -47,21 +47,21 @@ function sweepAt(index: number, lagRecords: number, isConnected = true): Sweep {
   }
 }
 
-/** Stores sweeps with these lags. */
-async function fill(lags: readonly number[]): Promise<Sweep> {
-  let last: Sweep | null = null
+/** Stores snapshots with these lags. */
+async function fill(lags: readonly number[]): Promise<OffsetsSnapshot> {
+  let last: OffsetsSnapshot | null = null
   for (const [index, lag] of lags.entries()) {
-    const current = sweepAt(index, lag)
+    const current = snapshotAt(index, lag)
     const seconds = last === null ? 0 : 10
-    await store.add(CONNECTION, { timeMs: current.timeMs, seconds, samples: compareSweeps(last, current) })
+    await store.add(CONNECTION, { timeMs: current.timeMs, seconds, samples: samplesBetween(last, current) })
     last = current
   }
-  if (last === null) throw new TypeError('the test needs sweeps')
+  if (last === null) throw new TypeError('the test needs snapshots')
   return last
 }
 
-const serviceAt = (last: Sweep) =>
-  createHistoryService({ store, clock: new ManualClock(last.timeMs), last: () => last })
+const serviceAt = (last: OffsetsSnapshot) =>
+  createHistoryService({ store, clock: new ManualClock(last.timeMs), latestSnapshot: () => last })
 
 describe('the history of a group', () => {
   it('has lag and rates, and the age of the oldest unread record', async () => {
@@ -79,18 +79,18 @@ describe('the history of a group', () => {
       writtenPerSecond: 100,
     })
     expect(group.behind).toEqual([{ topic: 'orders', partition: 0, seconds: 15, isMinimum: false }])
-    expect(group.figures).toMatchObject({ lagRecords: 1_500, memberCount: 1, zeroInSeconds: null })
+    expect(group.stats).toMatchObject({ lagRecords: 1_500, memberCount: 1, zeroInSeconds: null })
   })
 
   it('reports a minimum age when the oldest unread record is older than the samples', async () => {
     const last = await fill([90_000, 90_000, 90_000])
-    const [figures] = await serviceAt(last).groups({ connectionId: CONNECTION }, context())
-    expect(figures?.behind).toEqual({ seconds: 20, isMinimum: true })
+    const [stats] = await serviceAt(last).groups({ connectionId: CONNECTION }, context())
+    expect(stats?.behind).toEqual({ seconds: 20, isMinimum: true })
   })
 
   it('has no age after a single sample', async () => {
-    const [figures] = await serviceAt(await fill([500])).groups({ connectionId: CONNECTION }, context())
-    expect(figures?.behind).toBeNull()
+    const [stats] = await serviceAt(await fill([500])).groups({ connectionId: CONNECTION }, context())
+    expect(stats?.behind).toBeNull()
   })
 
   it('shows times without samples as gaps', async () => {
@@ -104,9 +104,9 @@ describe('the history of a group', () => {
   })
 
   it('ignores a reset of the offsets while the group is empty', () => {
-    const firstSweep = sweepAt(0, 10_000, false)
-    const secondSweep = sweepAt(1, 0, false)
-    const groupTotal = compareSweeps(firstSweep, secondSweep).find(
+    const firstSnapshot = snapshotAt(0, 10_000, false)
+    const secondSnapshot = snapshotAt(1, 0, false)
+    const groupTotal = samplesBetween(firstSnapshot, secondSnapshot).find(
       ({ groupId, partition }) => groupId !== '' && partition < 0,
     )
     expect(groupTotal).toMatchObject({ lagRecords: 0, consumedCount: 0, producedCount: 1_000 })

@@ -3,8 +3,8 @@ import { describeError } from '#broker/base/logger'
 import { type LagAge, MAX_MEMBER_SPANS } from '#contract/history'
 import type { ConnectionId } from '#contract/values'
 import { type Database, isDiskFull, type SqlRow } from '../../store/database.ts'
-import type { Sample, SeriesName } from './compare-sweeps.ts'
-import type { SampledMember } from './read-sweep.ts'
+import type { SampledMember } from './read-snapshot.ts'
+import type { Sample, SeriesName } from './snapshot-samples.ts'
 
 const HOUR_S = 3_600
 const DAY_S = 24 * HOUR_S

@@ -3,9 +3,9 @@ import type { KafkaClient } from '#broker'
 import type { Clock } from '#broker/base/clock'
 import { describeError, type Logger } from '#broker/base/logger'
 import type { ConnectionId } from '#contract/values'
-import { compareSweeps, type Sample } from './compare-sweeps.ts'
 import type { HistoryStore } from './history-store.ts'
-import { readSweep, type SampledMember, type Sweep } from './read-sweep.ts'
+import { type OffsetsSnapshot, readSnapshot, type SampledMember } from './read-snapshot.ts'
+import { type Sample, samplesBetween } from './snapshot-samples.ts'
 
 /** Minimum time between two samples of a cluster. */
 export const SAMPLE_INTERVAL_MS = 10_000
@@ -32,7 +32,7 @@ export interface SamplerOptions {
   /** Receives each sample before it is stored. */
   readonly onSample?: (
     connectionId: ConnectionId,
-    sample: Sweep & {
+    sample: OffsetsSnapshot & {
       readonly seconds: number
       readonly samples: readonly Sample[]
       readonly rebalancedGroupIds: readonly string[]
@@ -41,7 +41,7 @@ export interface SamplerOptions {
 }
 
 interface SampledCluster {
-  last: Sweep | null
+  last: OffsetsSnapshot | null
   lastDurationMs: number
   nextSampleMs: number
   isBusy: boolean
@@ -62,8 +62,8 @@ export class Sampler {
     ]
   }
 
-  /** The last sample of a cluster, or null. */
-  last(connectionId: ConnectionId): Sweep | null {
+  /** The latest snapshot of a cluster, or null. */
+  latestSnapshot(connectionId: ConnectionId): OffsetsSnapshot | null {
     return this.#clusters.get(connectionId)?.last ?? null
   }
 
@@ -96,27 +96,34 @@ export class Sampler {
     const startedAtMs = clock.monotonicMs()
     const previous = cluster.last
     try {
-      const current = await readSweep(client(id), { nowMs: () => clock.nowMs(), signal: this.#abort.signal })
+      const current = await readSnapshot(client(id), {
+        nowMs: () => clock.nowMs(),
+        signal: this.#abort.signal,
+      })
       cluster.last = current
       // Back off only after two slow samples in a row. One sample is often slow during a failure, when the history
       // matters most.
       const durationMs = clock.monotonicMs() - startedAtMs
       cluster.nextSampleMs = startedAtMs + Math.min(durationMs, cluster.lastDurationMs) / MAX_BUSY_FRACTION
       cluster.lastDurationMs = durationMs
-      await this.#storeSweep(id, previous, current)
+      await this.#storeSnapshot(id, previous, current)
     } catch (error) {
       if (!this.#abort.signal.aborted)
         logger.debug('sampling a cluster failed', { connection: id, error: describeError(error) })
     }
   }
 
-  async #storeSweep(id: ConnectionId, previous: Sweep | null, current: Sweep): Promise<void> {
+  async #storeSnapshot(
+    id: ConnectionId,
+    previous: OffsetsSnapshot | null,
+    current: OffsetsSnapshot,
+  ): Promise<void> {
     const { store } = this.#options
     const elapsedMs = previous === null ? 0 : current.timeMs - previous.timeMs
     const isContinuous = elapsedMs > 0 && elapsedMs <= MAX_GAP_MS
-    const comparedSweep = isContinuous ? previous : null
-    const samples = compareSweeps(comparedSweep, current)
-    const changed = changedMembers(comparedSweep, current)
+    const comparedSnapshot = isContinuous ? previous : null
+    const samples = samplesBetween(comparedSnapshot, current)
+    const changed = changedMembers(comparedSnapshot, current)
     this.#options.onSample?.(id, {
       ...current,
       samples,
@@ -132,7 +139,7 @@ export class Sampler {
     })
     await store.updateSpans(id, {
       timeMs: current.timeMs,
-      isAfterPause: comparedSweep === null,
+      isAfterPause: comparedSnapshot === null,
       changed,
     })
   }
@@ -147,8 +154,8 @@ export class Sampler {
 
 /** The groups whose members have changed. The value of a deleted group is null. */
 function changedMembers(
-  previous: Sweep | null,
-  current: Sweep,
+  previous: OffsetsSnapshot | null,
+  current: OffsetsSnapshot,
 ): ReadonlyMap<string, readonly SampledMember[] | null> {
   const previousMembers = new Map(previous?.groups.map(({ groupId, members }) => [groupId, textOf(members)]))
   const changes = new Map<string, readonly SampledMember[] | null>()

@@ -128,7 +128,7 @@ export class ScanRun {
       runtime: { clock, random },
       isolation: input.isolation,
       // The transaction marker follows the records, so a live tail cannot know whether they will be aborted.
-      flagsAborted: input.isolation === 'readUncommitted' && !isLive,
+      markAbortedRecords: input.isolation === 'readUncommitted' && !isLive,
       maxWaitMs: isLive ? LIVE_WAIT_MS : SCAN_WAIT_MS,
       fetchTimeoutMs: MAX_FAILING_MS,
       maxFailureMs: MAX_FAILING_MS,
@@ -161,7 +161,7 @@ export class ScanRun {
    * returns false for an unfiltered scan, which usually needs only one fetch.
    */
   prefetch(): boolean {
-    if (this.#matcher.isFiltering) this.#reader.advance()
+    if (this.#matcher.isFiltering) this.#reader.sendFetches()
     return this.#matcher.isFiltering
   }
 
@@ -184,7 +184,7 @@ export class ScanRun {
       cursor.prepare()
       hasMore ||= cursor.needsMoreRows && cursor.reader.hasBufferedBatches
     }
-    this.#reader.advance()
+    this.#reader.sendFetches()
     return hasMore
   }
 

@@ -6,7 +6,7 @@
  * `metric_details`. Charts that span a day or more can therefore skip `metric_details`.
  */
 import { AppError } from '#contract/errors'
-import { METRICS_INTERVAL_MS, type MetricEvent, type MetricLines, type MetricQuery } from '#contract/metrics'
+import { METRICS_INTERVAL_MS, type MetricEvent, type MetricQuery, type MetricSeries } from '#contract/metrics'
 import type { ConnectionId } from '#contract/values'
 import type { Database, SqlRow } from '../../store/database.ts'
 import { definitionOf, isSelected, type Sample, seriesKey } from './sample.ts'
@@ -135,7 +135,7 @@ export class MetricStore {
     connection: ConnectionId,
     query: MetricQuery,
     { fromS, stepS, count, signal }: Grid & { readonly signal?: AbortSignal },
-  ): Promise<Omit<MetricLines, 'current'>> {
+  ): Promise<Omit<MetricSeries, 'current'>> {
     const ids = (await this.series(connection, query)).map(({ id }) => id)
     if (ids.length === 0) return { lines: [], lineCount: 0 }
     const { combine, unit } = definitionOf(query.metric)

@@ -3,7 +3,7 @@ import { basicAuthorization } from '#broker/http/http-client'
 import type { AppServices } from '#contract'
 import { AppError } from '#contract/errors'
 import { combineValues } from '#contract/metric-catalog'
-import { MAX_MBEAN_NAMES, METRICS_INTERVAL_MS, type MetricLines } from '#contract/metrics'
+import { MAX_MBEAN_NAMES, METRICS_INTERVAL_MS, type MetricSeries } from '#contract/metrics'
 import { type ConnectionId, LOCAL_CONNECTION_ID } from '#contract/values'
 import { actionEvents } from './action-events.ts'
 import type { Collector } from './collector.ts'
@@ -33,7 +33,7 @@ export function createMetricsService(collector: Collector, activity: AppServices
       const { current, sampledAtMs } = sampler
       // Shift the points to the actual sampling times, so that they line up with the event markers.
       const startS = grid.fromS + Math.floor(((sampledAtMs ?? 0) % METRICS_INTERVAL_MS) / 1_000)
-      const results: MetricLines[] = []
+      const results: MetricSeries[] = []
       for (const query of queries) {
         const values = current.filter((sample) => isSelected(query, sample)).map(({ value }) => value)
         const { lines, lineCount } = await store.lines(connectionId, query, { ...grid, signal })

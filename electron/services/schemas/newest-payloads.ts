@@ -80,7 +80,7 @@ export async function* readNewestPayloads(
   )
   try {
     while (openReaders.size > 0) {
-      reader.advance()
+      reader.sendFetches()
       const part = readChunk(openReaders, options.part)
       if (part.length > 0) yield part
       else if (openReaders.size > 0) await changes.wait(runtime.clock, MAX_FAILING_MS, signal)

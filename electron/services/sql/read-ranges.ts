@@ -59,7 +59,7 @@ export async function readRanges({
       signal.throwIfAborted()
       for (const { partition, from, to } of pendingRanges.splice(0, MAX_OPEN_PARTITIONS - openReaders.size))
         openReaders.add(reader.open({ topic, partition }, { offset: from, endOffset: to }))
-      reader.advance()
+      reader.sendFetches()
       const next = [...openReaders].find(({ hasBufferedBatches, isAtEnd }) => hasBufferedBatches || isAtEnd)
       if (next === undefined) {
         await changes.wait(systemRuntime.clock, MAX_FAILING_MS, signal)

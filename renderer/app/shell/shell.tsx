@@ -30,10 +30,10 @@ import type { ShellActions } from '../command-palette/use-shell-commands.ts'
 import { messagesTab, offsetReset, pageAt, pageNamed } from '../features.ts'
 import { TabStrip } from '../tabs/tab-strip.tsx'
 import { DiagnosisDialog } from './diagnosis-dialog.tsx'
-import { DisconnectedStrip } from './disconnected-strip.tsx'
+import { DisconnectedBanner } from './disconnected-banner.tsx'
 import { InspectorPanel } from './inspector-panel.tsx'
 import { OutageBanner } from './outage-banner.tsx'
-import { RestrictedStrip } from './restricted-strip.tsx'
+import { RestrictedBanner } from './restricted-banner.tsx'
 import { ShortcutHelp } from './shortcut-help.tsx'
 import { SideNav } from './side-nav.tsx'
 import { StatusBar } from './status-bar.tsx'
@@ -127,7 +127,7 @@ function ShellLayout() {
       <TitleBar onOpenPalette={() => setOverlay('palette')} onOpenHelp={() => setOverlay('help')} />
       <SideNav isFolded={isNavFolded} onFold={toggleSideBar} />
       <div className="shell-center">
-        <DisconnectedStrip />
+        <DisconnectedBanner />
         {shownOutage !== null && (
           <OutageBanner outage={shownOutage} onDiagnose={() => setOverlay('diagnosis')} />
         )}
@@ -152,7 +152,7 @@ function ShellLayout() {
                   <OutageContext value={isOutage}>
                     <StaleContext value={isOutage}>
                       <ScrollMemoryContext value={scrollPositions}>
-                        <RestrictedStrip />
+                        <RestrictedBanner />
                         <Outlet />
                       </ScrollMemoryContext>
                     </StaleContext>

@@ -10,7 +10,7 @@ import { useGuardedAction } from '../../domain/guarded-action.tsx'
 import { formatInteger } from '../../lib/format-number.ts'
 import { useSearchState } from '../../navigation/navigation.tsx'
 import { Button } from '../../ui/button.tsx'
-import { Figure, Page } from '../../ui/page.tsx'
+import { Page, Stat } from '../../ui/page.tsx'
 import { TabPanel, Tabs } from '../../ui/tabs.tsx'
 import { AclList } from './acl-list.tsx'
 import { AddDialog } from './add-dialog.tsx'
@@ -110,9 +110,9 @@ function AclsSummary(props: { readonly listing: ListedAcls; readonly principalCo
   const { unknownCount, allowsWithoutAcl } = props.listing
   return (
     <>
-      <Figure label={props.principalCount === 1 ? 'principal' : 'principals'}>
+      <Stat label={props.principalCount === 1 ? 'principal' : 'principals'}>
         {formatInteger(props.principalCount)}
-      </Figure>
+      </Stat>
       {unknownCount > 0 && (
         <span title="These ACLs use operations or resource types from a newer Kafka release.">
           {formatInteger(unknownCount)} not shown

@@ -10,7 +10,7 @@ import { Count, Missing } from '../../domain/values.tsx'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { Badge, StateDot } from '../../ui/badge.tsx'
 import { ErrorState } from '../../ui/empty-state.tsx'
-import { Figure, PageScroll } from '../../ui/page.tsx'
+import { PageScroll, Stat } from '../../ui/page.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { StatusScope } from '../../ui/slots.tsx'
 import { quorumProblem } from './quorum-problem.ts'
@@ -42,18 +42,18 @@ export function QuorumView() {
       <PageScroll>
         <div className="quorum">
           <div className="quorum-figures">
-            <Figure label="Leader">
+            <Stat label="Leader">
               {data === undefined ? <Skeleton width={40} /> : leaderText(data, problem !== null)}
-            </Figure>
-            <Figure label="Epoch">
+            </Stat>
+            <Stat label="Epoch">
               {data === undefined ? <Skeleton width={40} /> : formatInteger(data.leaderEpoch)}
-            </Figure>
-            <Figure label="High watermark">
+            </Stat>
+            <Stat label="High watermark">
               {data === undefined ? <Skeleton width={60} /> : formatInteger(data.highWatermark)}
-            </Figure>
-            <Figure label={data === undefined ? 'voters' : votersLabel(votersOf(data).length)}>
+            </Stat>
+            <Stat label={data === undefined ? 'voters' : votersLabel(votersOf(data).length)}>
               {data === undefined ? <Skeleton width={40} /> : votersOf(data).length}
-            </Figure>
+            </Stat>
           </div>
           <h2>Replicas of the metadata log</h2>
           <table className="quorum-table" aria-label="Replicas of the metadata log">

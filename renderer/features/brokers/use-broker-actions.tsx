@@ -4,7 +4,7 @@ import type { ReactNode } from 'react'
 import type { ElectionResult } from '#contract/cluster-map'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
-import { ClusterStrips } from '../../domain/cluster-strips.tsx'
+import { ClusterBanners } from '../../domain/cluster-banners.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { errorMessage } from '../../domain/describe-error.tsx'
 import { PREFERRED_LEADERS_REQUEST } from '../../domain/elect-preferred.tsx'
@@ -72,7 +72,7 @@ export function useBrokerActions(): {
             </Button>
           </div>
         )}
-        {isLocal && <ClusterStrips status={local} />}
+        {isLocal && <ClusterBanners status={local} />}
         {nodeActions.dialog}
         {rollingRestart.dialog}
       </>

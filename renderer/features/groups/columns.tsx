@@ -1,5 +1,5 @@
 import type { ReactNode } from 'react'
-import type { GroupFigures } from '#contract/history'
+import type { GroupStats } from '#contract/history'
 import { BrokerChip } from '../../domain/broker-chip.tsx'
 import { groupStateIndicator } from '../../domain/group-state.ts'
 import { LagAge } from '../../domain/lag-age.tsx'
@@ -34,9 +34,9 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     isNumeric: true,
     sortBy: lagOfRow,
     cell: (row) => (
-      <FiguresCell row={row}>
+      <StatsCell row={row}>
         {() => <LagBadge value={lagOfRow(row)} isPartial={row.summary?.isLagPartial === true} />}
-      </FiguresCell>
+      </StatsCell>
     ),
   },
   {
@@ -55,7 +55,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     width: 100,
     isNumeric: true,
     sortBy: ({ sampled }) => sampled?.zeroInSeconds ?? null,
-    cell: ({ sampled }) => <CatchUpTime figures={sampled} />,
+    cell: ({ sampled }) => <CatchUpTime stats={sampled} />,
   },
   {
     id: 'read',
@@ -88,7 +88,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     width: 82,
     isNumeric: true,
     sortBy: ({ summary, sampled }) => sampled?.memberCount ?? summary?.memberCount ?? null,
-    cell: (row) => <FiguresCell row={row}>{({ memberCount }) => <Count value={memberCount} />}</FiguresCell>,
+    cell: (row) => <StatsCell row={row}>{({ memberCount }) => <Count value={memberCount} />}</StatsCell>,
   },
   {
     id: 'topics',
@@ -98,7 +98,7 @@ export const groupColumns: readonly Column<GroupRow>[] = [
     minWidth: 140,
     isFlexible: true,
     sortBy: ({ summary, sampled }) => (sampled ?? summary)?.topics.join(' ') ?? null,
-    cell: (row) => <FiguresCell row={row}>{({ topics }) => <TopicNames names={topics} />}</FiguresCell>,
+    cell: (row) => <StatsCell row={row}>{({ topics }) => <TopicNames names={topics} />}</StatsCell>,
   },
   {
     id: 'kind',
@@ -157,24 +157,24 @@ function RateNumber({ value }: { readonly value: number | null }) {
   )
 }
 
-function CatchUpTime({ figures }: { readonly figures: GroupFigures | undefined }) {
-  if (figures === undefined || figures.readPerSecond === null) return <Missing reason="not sampled yet" />
-  const { zeroInSeconds } = figures
+function CatchUpTime({ stats }: { readonly stats: GroupStats | undefined }) {
+  if (stats === undefined || stats.readPerSecond === null) return <Missing reason="not sampled yet" />
+  const { zeroInSeconds } = stats
   if (zeroInSeconds === null) return <Missing reason="the lag does not fall" />
   if (zeroInSeconds === 0) return <Missing reason="no lag" />
   return <span className="figure">{secondsText(zeroInSeconds)}</span>
 }
 
-interface FiguresCellProps {
+interface StatsCellProps {
   readonly row: GroupRow
-  readonly children: (figures: Pick<GroupFigures, 'memberCount' | 'topics'>) => ReactNode
+  readonly children: (stats: Pick<GroupStats, 'memberCount' | 'topics'>) => ReactNode
 }
 
 /** A cell whose value loads later than the row. If the request failed, the tooltip shows the error. */
-function FiguresCell({ row: { summary, sampled }, children }: FiguresCellProps) {
+function StatsCell({ row: { summary, sampled }, children }: StatsCellProps) {
   if (typeof summary?.error === 'string') return <Missing reason={summary.error} />
-  const figures = summary ?? sampled
-  return figures === undefined ? <Skeleton width={40} height={8} /> : children(figures)
+  const stats = summary ?? sampled
+  return stats === undefined ? <Skeleton width={40} height={8} /> : children(stats)
 }
 
 const SHOWN_TOPICS = 3

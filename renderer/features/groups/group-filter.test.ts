@@ -65,9 +65,9 @@ describe('parseGroupFilter', () => {
     expect(parseGroupFilter('lag:<1000').test(row({}, { lagRecords: null }))).toBe(false)
   })
 
-  it('sets needsFigures if a condition uses the lag or members', () => {
-    expect(parseGroupFilter('order state:empty').needsFigures).toBe(false)
-    expect(parseGroupFilter('topic:orders').needsFigures).toBe(true)
+  it('sets needsStats if a condition uses the lag or members', () => {
+    expect(parseGroupFilter('order state:empty').needsStats).toBe(false)
+    expect(parseGroupFilter('topic:orders').needsStats).toBe(true)
   })
 
   it.each([

@@ -15,8 +15,8 @@ import { groupStateIndicator } from '../../domain/group-state.ts'
 import type { GroupRow } from './group-row.ts'
 import { kindText } from './group-text.ts'
 
-const withoutFigures = { needsFigures: false } as const
-const withFigures = { needsFigures: true } as const
+const withoutStats = { needsStats: false } as const
+const withStats = { needsStats: true } as const
 
 /** States during a rebalance, in the classic and in the consumer protocol. */
 const REBALANCING_STATES: ReadonlySet<string> = new Set([
@@ -31,26 +31,26 @@ const LANGUAGE: FilterLanguage<GroupRow, FilterPart<GroupRow>> = {
   keywords: {
     empty: { test: ({ group }) => group.state === 'Empty' },
     rebalancing: { test: ({ group }) => REBALANCING_STATES.has(group.state) },
-    lagging: { test: ({ summary }) => (summary?.lagRecords ?? 0) > 0, needsFigures: true },
+    lagging: { test: ({ summary }) => (summary?.lagRecords ?? 0) > 0, needsStats: true },
   },
   operators: {
     state: textOperator<GroupRow>({
       valueOf: ({ group }) => [group.state, groupStateIndicator(group.state).label],
-      ...withoutFigures,
+      ...withoutStats,
     }),
     kind: textOperator<GroupRow>({
       valueOf: ({ group }) => [group.kind, kindText(group.kind)],
-      ...withoutFigures,
+      ...withoutStats,
     }),
-    topic: textOperator<GroupRow>({ valueOf: ({ summary }) => summary?.topics ?? [], ...withFigures }),
-    lag: numberOperator<GroupRow>('lag', { valueOf: ({ summary }) => summary?.lagRecords, ...withFigures }),
+    topic: textOperator<GroupRow>({ valueOf: ({ summary }) => summary?.topics ?? [], ...withStats }),
+    lag: numberOperator<GroupRow>('lag', { valueOf: ({ summary }) => summary?.lagRecords, ...withStats }),
     members: numberOperator<GroupRow>('members', {
       valueOf: ({ summary }) => summary?.memberCount,
-      ...withFigures,
+      ...withStats,
     }),
     coordinator: numberOperator<GroupRow>('coordinator', {
       valueOf: ({ summary }) => summary?.coordinatorId,
-      ...withFigures,
+      ...withStats,
     }),
   },
 }

@@ -10,11 +10,11 @@ import { BrokerChip } from '../../domain/broker-chip.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { Failure } from '../../domain/describe-error.tsx'
 import { groupStateIndicator } from '../../domain/group-state.ts'
-import { MissingGroupsStrip } from '../../domain/missing-groups.tsx'
+import { MissingGroupsBanner } from '../../domain/missing-groups.tsx'
 import { useOffsetResetComponent } from '../../domain/offset-reset.ts'
 import { groupQueries } from '../../domain/queries.ts'
 import { ResourceAccess } from '../../domain/resource-access.tsx'
-import { UnsavedSamplesStrip } from '../../domain/unsaved-samples.tsx'
+import { UnsavedSamplesBanner } from '../../domain/unsaved-samples.tsx'
 import { plural } from '../../lib/format-number.ts'
 import { PageLink, useCurrentPage, useOpenPage, useSearchState } from '../../navigation/navigation.tsx'
 import { routes } from '../../navigation/routes.ts'
@@ -136,13 +136,13 @@ function GroupContent({ groupId }: { readonly groupId: string }) {
         ) : (
           <div className="group-fit">
             <OutdatedNotice view={view} />
-            <UnsavedSamplesStrip />
+            <UnsavedSamplesBanner />
             {detail === undefined && (
-              <MissingGroupsStrip brokerIds={groups.data?.unreachable ?? NO_BROKERS} />
+              <MissingGroupsBanner brokerIds={groups.data?.unreachable ?? NO_BROKERS} />
             )}
             <LagSummary
               detail={detail}
-              figures={past.history?.figures ?? null}
+              stats={past.history?.stats ?? null}
               age={largestAge([...ages.values()])}
               points={past.history?.points ?? []}
             />

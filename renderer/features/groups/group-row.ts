@@ -1,5 +1,5 @@
 import type { GroupListing, GroupSummary } from '#contract/groups'
-import type { GroupFigures } from '#contract/history'
+import type { GroupStats } from '#contract/history'
 import { createObjectCache } from '../../lib/object-cache.ts'
 
 /** A row of the group list. The statistics load later than the group id and the state. */
@@ -8,7 +8,7 @@ export interface GroupRow {
   /** Loaded for visible rows. */
   readonly summary: GroupSummary | undefined
   /** The statistics of the last sample; undefined until the group has a sample. */
-  readonly sampled: GroupFigures | undefined
+  readonly sampled: GroupStats | undefined
 }
 
 /** Caches row objects, so that unchanged rows do not re-render. */

@@ -4,7 +4,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { Failure } from '../../domain/describe-error.tsx'
 import { ConditionCounts, ListCount, ListFilter, QuickFilters } from '../../domain/list-filter.tsx'
-import { MissingGroupsStrip } from '../../domain/missing-groups.tsx'
+import { MissingGroupsBanner } from '../../domain/missing-groups.tsx'
 import { groupQueries, historyQueries } from '../../domain/queries.ts'
 import { useOpenPage } from '../../navigation/navigation.tsx'
 import { usePageState } from '../../navigation/page-state.ts'
@@ -48,15 +48,15 @@ export function GroupsPage() {
   const groups = list.data?.groups
   const ids = useMemo(() => (groups ?? []).map(({ groupId }) => groupId), [groups])
   const sampled = useQuery(historyQueries.groups(client, connectionId)).data
-  const sampledById = useMemo(() => new Map(sampled?.map((figures) => [figures.groupId, figures])), [sampled])
-  const needsAll = filter.needsFigures || needsAllSummaries(preferences.sort?.columnId, sampledById.size > 0)
-  const { byName, error: figuresError, isLate } = useGroupSummaries({ visibleNames, allNames: ids, needsAll })
+  const sampledById = useMemo(() => new Map(sampled?.map((stats) => [stats.groupId, stats])), [sampled])
+  const needsAll = filter.needsStats || needsAllSummaries(preferences.sort?.columnId, sampledById.size > 0)
+  const { byName, error: statsError, isLate } = useGroupSummaries({ visibleNames, allNames: ids, needsAll })
   const all = useMemo(
     () =>
       (groups ?? []).map((group) =>
         cachedGroupRow(group, {
           group,
-          summary: byName.get(group.groupId)?.figures,
+          summary: byName.get(group.groupId)?.stats,
           sampled: sampledById.get(group.groupId),
         }),
       ),
@@ -94,7 +94,7 @@ export function GroupsPage() {
           <ListCount count={rows.length} totalCount={ids.length} noun="group" problem={filter.problem} />
         </div>
       </div>
-      <MissingGroupsStrip brokerIds={unreachable} />
+      <MissingGroupsBanner brokerIds={unreachable} />
       <DataTable
         ref={table}
         label="Consumer groups"
@@ -138,7 +138,7 @@ export function GroupsPage() {
         totalCount={ids.length}
         readCount={needsAll ? ids.filter((id) => byName.has(id)).length : null}
         updatedAtMs={list.dataUpdatedAt}
-        figuresError={figuresError}
+        statsError={statsError}
         isLate={isLate}
       />
       <GroupInspector row={rows.find(({ group }) => group.groupId === active)} />

@@ -14,13 +14,13 @@ export interface GroupsScopeProps {
    */
   readonly readCount: number | null
   readonly updatedAtMs: number
-  readonly figuresError: unknown
+  readonly statsError: unknown
   readonly isLate: boolean
 }
 
 /** Shows the number of groups in the status bar. */
 export function GroupsScope(props: GroupsScopeProps) {
-  const { shownCount, totalCount, readCount, updatedAtMs, figuresError, isLate } = props
+  const { shownCount, totalCount, readCount, updatedAtMs, statsError, isLate } = props
   if (updatedAtMs === 0) return null
   return (
     <StatusScope>
@@ -32,10 +32,10 @@ export function GroupsScope(props: GroupsScopeProps) {
           {formatInteger(readCount)} of {formatInteger(totalCount)} groups loaded
         </span>
       )}
-      {figuresError !== null && (
-        <span title={errorMessage(figuresError)}>Some values are out of date: the last request failed</span>
+      {statsError !== null && (
+        <span title={errorMessage(statsError)}>Some values are out of date: the last request failed</span>
       )}
-      {isLate && figuresError === null && <span>Some values are out of date: a broker is slow or down</span>}
+      {isLate && statsError === null && <span>Some values are out of date: a broker is slow or down</span>}
       <Age atMs={updatedAtMs} />
     </StatusScope>
   )

@@ -1,5 +1,5 @@
 import type { GroupDetail } from '#contract/groups'
-import type { GroupFigures, GroupPoint, LagAge } from '#contract/history'
+import type { GroupPoint, GroupStats, LagAge } from '#contract/history'
 import { ageText } from '../../domain/lag-age-text.ts'
 import { formatRate } from '../../lib/format-bytes.ts'
 import { formatInteger, plural } from '../../lib/format-number.ts'
@@ -10,14 +10,14 @@ import { WhatIfButton } from './what-if-button.tsx'
 export interface LagSummaryProps {
   readonly detail: GroupDetail | undefined
   /** The statistics of the last sample; null until there is one. */
-  readonly figures: GroupFigures | null
+  readonly stats: GroupStats | null
   /** The age of the oldest unread record in all partitions; null if it is unknown. */
   readonly age: LagAge | null
   readonly points: readonly GroupPoint[]
 }
 
 /** Shows how far the group is behind, and whether it is catching up. */
-export function LagSummary({ detail, figures, age, points }: LagSummaryProps) {
+export function LagSummary({ detail, stats, age, points }: LagSummaryProps) {
   if (detail === undefined) {
     return (
       <section className="answer" aria-label="Lag">
@@ -55,14 +55,14 @@ export function LagSummary({ detail, figures, age, points }: LagSummaryProps) {
           ) : lagRecords === null ? (
             noOffsetText(kind)
           ) : (
-            trendText(detail, figures)
+            trendText(detail, stats)
           )}
         </p>
-        <p>{ratesText(kind, figures)}</p>
+        <p>{ratesText(kind, stats)}</p>
       </div>
       <span className="fill" />
-      {figures !== null && lagRecords !== null && (
-        <WhatIfButton detail={detail} lagRecords={lagRecords} figures={figures} points={points} />
+      {stats !== null && lagRecords !== null && (
+        <WhatIfButton detail={detail} lagRecords={lagRecords} stats={stats} points={points} />
       )}
     </section>
   )
@@ -79,8 +79,8 @@ function noOffsetText(kind: GroupDetail['kind']): string {
     : 'No offset is committed, so the lag is unknown'
 }
 
-function ratesText(kind: GroupDetail['kind'], figures: GroupFigures | null): string | null {
-  const { readPerSecond = null, writtenPerSecond = null } = figures ?? {}
+function ratesText(kind: GroupDetail['kind'], stats: GroupStats | null): string | null {
+  const { readPerSecond = null, writtenPerSecond = null } = stats ?? {}
   if (readPerSecond === null || writtenPerSecond === null) return null
   const verb = kind === 'share' ? 'Processes' : 'Reads'
   return `${verb} ${formatRate(readPerSecond)}, ${formatRate(writtenPerSecond)} are written`

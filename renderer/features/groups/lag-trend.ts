@@ -1,6 +1,6 @@
 /** Describes how the lag of a group changes. */
 import type { GroupDetail, GroupPartition } from '#contract/groups'
-import type { GroupFigures, LagAge } from '#contract/history'
+import type { GroupStats, LagAge } from '#contract/history'
 import { secondsText } from '../../domain/lag-age-text.ts'
 import { formatRate } from '../../lib/format-bytes.ts'
 
@@ -26,7 +26,7 @@ export function unknownLagCount(partitions: readonly GroupPartition[]): number {
   ).length
 }
 
-export type Rates = Pick<GroupFigures, 'readPerSecond' | 'writtenPerSecond'>
+export type Rates = Pick<GroupStats, 'readPerSecond' | 'writtenPerSecond'>
 
 /** Returns text such as `Caught up in about 2 m 40 s`. */
 export function trendText(

@@ -4,30 +4,30 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { groupQueries } from '../../domain/queries.ts'
 import {
-  type FigureRequest,
-  type FigureSource,
-  type FiguresView,
-  useBatchedFigures,
-} from '../../domain/use-batched-figures.ts'
+  type StatsRequest,
+  type StatsSource,
+  type StatsView,
+  useBatchedStats,
+} from '../../domain/use-batched-stats.ts'
 
-const VIEW_AGE_MS = 2_000
+const VISIBLE_MAX_AGE_MS = 2_000
 
 /**
  * Loads the members, topics and lag of groups. Visible groups are refreshed every two seconds. Other groups are
  * loaded only if a sort order or a filter needs them.
  */
-export function useGroupSummaries(request: FigureRequest): FiguresView<GroupSummary> {
+export function useGroupSummaries(request: StatsRequest): StatsView<GroupSummary> {
   const client = useClient()
   const connectionId = useConnectionId()
   const source = useMemo(
-    (): FigureSource<GroupSummary> => ({
-      queryKey: [...groupQueries.all(connectionId), 'figures'],
+    (): StatsSource<GroupSummary> => ({
+      queryKey: [...groupQueries.all(connectionId), 'stats'],
       maxBatch: MAX_SUMMARY_GROUPS,
-      viewAgeMs: VIEW_AGE_MS,
+      visibleMaxAgeMs: VISIBLE_MAX_AGE_MS,
       read: (groupIds, signal) => client.groups.summaries({ connectionId, groupIds }, { signal }),
       nameOf: ({ groupId }) => groupId,
     }),
     [client, connectionId],
   )
-  return useBatchedFigures(source, request)
+  return useBatchedStats(source, request)
 }

@@ -1,6 +1,6 @@
 import { useState } from 'react'
 import type { GroupDetail } from '#contract/groups'
-import type { GroupFigures, GroupPoint } from '#contract/history'
+import type { GroupPoint, GroupStats } from '#contract/history'
 import { highestReadRate } from '../../domain/highest-read-rate.ts'
 import { secondsText } from '../../domain/lag-age-text.ts'
 import { formatRate } from '../../lib/format-bytes.ts'
@@ -12,7 +12,7 @@ import { type CatchUpInput, secondsToCatchUp } from './what-if.ts'
 export interface WhatIfButtonProps {
   readonly detail: GroupDetail
   readonly lagRecords: number
-  readonly figures: GroupFigures
+  readonly stats: GroupStats
   readonly points: readonly GroupPoint[]
 }
 
@@ -27,14 +27,14 @@ export function WhatIfButton(props: WhatIfButtonProps) {
   )
 }
 
-function WhatIf({ detail, lagRecords, figures, points }: WhatIfButtonProps) {
+function WhatIf({ detail, lagRecords, stats, points }: WhatIfButtonProps) {
   const partitionCount = detail.partitions.length
   const memberCount = detail.members.length
   const [newCount, setNewCount] = useState<number | null>(
     Math.min(partitionCount, Math.max(1, memberCount * 2)),
   )
   const readPerSecond = highestReadRate(points)
-  const { writtenPerSecond } = figures
+  const { writtenPerSecond } = stats
   if (memberCount === 0)
     return <p className="what-if">The group has no members, so their speed is unknown.</p>
   if (readPerSecond === null || writtenPerSecond === null)

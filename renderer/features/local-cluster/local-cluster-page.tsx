@@ -3,7 +3,7 @@ import { useEffect, useMemo, useState } from 'react'
 import type { ClusterEvent } from '#contract/cluster-map'
 import { type LocalClusterStatus, MAX_LOCAL_BROKERS } from '#contract/local-cluster'
 import { LOCAL_CONNECTION_ID } from '#contract/values'
-import { ClusterStrips } from '../../domain/cluster-strips.tsx'
+import { ClusterBanners } from '../../domain/cluster-banners.tsx'
 import { errorMessage } from '../../domain/describe-error.tsx'
 import { PREFERRED_LEADERS_REQUEST } from '../../domain/elect-preferred.tsx'
 import { EventFeed } from '../../domain/event-feed.tsx'
@@ -97,7 +97,7 @@ export function LocalClusterPage() {
           {status.error}
         </div>
       )}
-      <ClusterStrips status={status} />
+      <ClusterBanners status={status} />
       {status !== undefined && nodes.length === 0 ? (
         <EmptyState title="The local cluster is stopped">
           A Kafka cluster that runs inside Loupe. It needs no installation or download.

@@ -8,7 +8,7 @@ interface StatusBadge {
   readonly label: string
 }
 
-const NODE_MARKS: Readonly<Record<NodeState, StatusBadge>> = {
+const NODE_BADGES: Readonly<Record<NodeState, StatusBadge>> = {
   running: { tone: 'good', label: 'Running' },
   frozen: { tone: 'notice', label: 'Frozen' },
   starting: { tone: 'busy', label: 'Starting' },
@@ -17,8 +17,8 @@ const NODE_MARKS: Readonly<Record<NodeState, StatusBadge>> = {
   failed: { tone: 'bad', label: 'Failed' },
 }
 
-const CLUSTER_MARKS: Readonly<Record<LocalClusterStatus['state'], StatusBadge>> = {
-  ...NODE_MARKS,
+const CLUSTER_BADGES: Readonly<Record<LocalClusterStatus['state'], StatusBadge>> = {
+  ...NODE_BADGES,
   degraded: { tone: 'notice', label: 'Degraded' },
 }
 
@@ -29,7 +29,7 @@ type NodeStatusFields = Pick<LocalNode, 'state' | 'isKilled' | 'isFenced'>
 
 export function nodeStatusBadge({ state, isKilled, isFenced }: NodeStatusFields): StatusBadge {
   if (state === 'running' && isFenced) return FENCED
-  return state === 'stopped' && isKilled ? KILLED : NODE_MARKS[state]
+  return state === 'stopped' && isKilled ? KILLED : NODE_BADGES[state]
 }
 
 /** Returns the colour of a node in the side bar. A stopped node is a problem only if other nodes are running. */
@@ -39,7 +39,7 @@ export function sidebarTone(node: NodeStatusFields, isClusterStopped: boolean): 
 }
 
 export function clusterStatusBadge(state: LocalClusterStatus['state']): StatusBadge {
-  return CLUSTER_MARKS[state]
+  return CLUSTER_BADGES[state]
 }
 
 type ShownCluster = Pick<LocalClusterStatus, 'state' | 'nodes'>
@@ -48,7 +48,7 @@ type ShownCluster = Pick<LocalClusterStatus, 'state' | 'nodes'>
 export function clusterText({ state, nodes }: ShownCluster): string {
   const { brokers, controllers } = nodesByRole(nodes)
   if (state === 'running') return `Running with ${plural(brokers.length, 'broker')}`
-  if (state !== 'degraded') return CLUSTER_MARKS[state].label
+  if (state !== 'degraded') return CLUSTER_BADGES[state].label
   if (lostControllers(nodes).length > 0) return 'The quorum has no leader'
   const servingCount = brokers.filter(isServing).length
   return servingCount < brokers.length

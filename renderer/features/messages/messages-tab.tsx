@@ -27,7 +27,7 @@ import { storeSpeed } from './run/search-speed.ts'
 import { ScanNotes } from './scan-notes.tsx'
 import { scopeText } from './scope-text.ts'
 import { useCopyAs } from './use-copy-as.ts'
-import { type Messages, useMessages } from './use-messages.ts'
+import { type MessageBrowserState, useMessages } from './use-messages.ts'
 import { DEFAULT_VIEW, isFiltered, MAX_CONDITIONS, type MessagesView } from './view.ts'
 import './messages.css'
 
@@ -40,7 +40,7 @@ export function MessagesTab(props: MessagesTabProps) {
   const messages = useMessages(props)
   const { view, scan, refresh, change } = messages
   const [active, setActive] = usePageState<RecordPreview | null>(`messages.record${useMaskingKey()}`, null)
-  // The record that was just produced. It is stored with the view, so that changing the filter or range hides it.
+  // The record that was just produced. It is shown only until the filter or range changes.
   const [justSent, setJustSent] = useState<{
     readonly row: RecordPreview
     readonly view: MessagesView
@@ -53,9 +53,9 @@ export function MessagesTab(props: MessagesTabProps) {
   const columns = useFieldColumns(topic)
   const actions = useFilterActionsOf(messages, { addColumn: columns.add, select: setActive })
   useStopKey(messages)
-  useRecordScanSpeed(messages)
+  useSaveScanSpeed(messages)
   useScrollToTop(view, grid)
-  const hasRoomForInspector = useOnePanelBelow(produce, () => setSearch({ produce: false }))
+  const hasRoomForInspector = useExclusiveBottomPanel(produce, () => setSearch({ produce: false }))
   return (
     <FilterActionsContext value={actions}>
       <MessagesToolbar
@@ -68,7 +68,7 @@ export function MessagesTab(props: MessagesTabProps) {
         onFocusRows={() => grid.current?.focus()}
       />
       <SplitPane
-        label="Resize producing"
+        label="Resize the Produce panel"
         storageKey="produce"
         sidePosition="bottom"
         initialSize={396}
@@ -135,7 +135,7 @@ function runCondition(id: string): Condition {
 }
 
 interface RecordsProps extends TopicTabProps {
-  readonly messages: Messages
+  readonly messages: MessageBrowserState
   readonly columns: FieldColumns
   readonly actions: FilterActions
   readonly gridRef: React.Ref<DataTableHandle>
@@ -215,7 +215,7 @@ function Records({
 }
 
 function useFilterActionsOf(
-  { view, change, formats }: Messages,
+  { view, change, formats }: MessageBrowserState,
   { addColumn, select }: Pick<FilterActions, 'addColumn' | 'select'>,
 ): FilterActions {
   const { conditions, isCaseSensitive } = view
@@ -231,7 +231,7 @@ function useFilterActionsOf(
 }
 
 /** Stops the scan when the user presses Ctrl+. anywhere on the page. */
-function useStopKey({ scan }: Messages): void {
+function useStopKey({ scan }: MessageBrowserState): void {
   const { stop } = scan
   useEffect(() => {
     const onKeyDown = (event: KeyboardEvent) => {
@@ -254,7 +254,7 @@ function useScrollToTop(view: MessagesView, grid: React.RefObject<DataTableHandl
 }
 
 /** Stores the speed of the scan, to estimate the duration of the next scan. */
-function useRecordScanSpeed({ scan }: Messages): void {
+function useSaveScanSpeed({ scan }: MessageBrowserState): void {
   const { state, model, input } = scan
   useEffect(() => {
     if (state !== 'ended' || input === null || input.from.type === 'live') return
@@ -267,7 +267,7 @@ function useRecordScanSpeed({ scan }: Messages): void {
  * In small windows, only one panel fits below the records: the inspector or the Produce panel. The panel that was
  * opened last replaces the other one. Returns whether there is room for the inspector.
  */
-function useOnePanelBelow(isComposerOpen: boolean, closeComposer: () => void): boolean {
+function useExclusiveBottomPanel(isComposerOpen: boolean, closeComposer: () => void): boolean {
   const isBelow = useIsInspectorBelow()
   const { isOpen, setOpen } = useInspector()
   const before = useRef({ isComposerOpen: false, isOpen: false })

@@ -12,11 +12,11 @@ import { RangeButton } from './range/range-button.tsx'
 import { expectedMs } from './run/search-speed.ts'
 import { NEWEST_RECORDS } from './scan/scan-request.ts'
 import { type SearchCost, searchTexts } from './search-texts.ts'
-import type { Messages } from './use-messages.ts'
+import type { MessageBrowserState } from './use-messages.ts'
 import { isFiltered } from './view.ts'
 
 export interface MessagesToolbarProps extends TopicTabProps {
-  readonly messages: Messages
+  readonly messages: MessageBrowserState
   readonly onRefresh: () => void
   /** Moves the focus to the rows. */
   readonly onFocusRows: () => void
@@ -68,7 +68,7 @@ export function MessagesToolbar(props: MessagesToolbarProps) {
   )
 }
 
-function ExportButton({ messages }: { readonly messages: Messages }) {
+function ExportButton({ messages }: { readonly messages: MessageBrowserState }) {
   const { scan, view, histogram, isLiveOn } = messages
   const [isOpen, setOpen] = useState(false)
   const { input } = scan
@@ -102,7 +102,7 @@ function ExportButton({ messages }: { readonly messages: Messages }) {
  * Samples the JSON fields of the loaded records for filter suggestions. Falls back to the previous samples if the
  * current filter matches nothing.
  */
-function useSamples({ scan }: Messages): () => Samples {
+function useSamples({ scan }: MessageBrowserState): () => Samples {
   const previous = useRef<Samples | null>(null)
   const { model, staleRows } = scan
   return useCallback(() => {
@@ -114,7 +114,7 @@ function useSamples({ scan }: Messages): () => Samples {
 }
 
 /** Estimates the size of the range from the average size of the loaded records. */
-function useSearchCost({ view, scan, histogram }: Messages): SearchCost {
+function useSearchCost({ view, scan, histogram }: MessageBrowserState): SearchCost {
   const connectionId = useConnectionId()
   const records = histogram?.recordCount ?? null
   const { scannedBytes, scannedRecords } = scan.model

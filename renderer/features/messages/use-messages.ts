@@ -1,4 +1,4 @@
-/** The view of the current tab, its scan, and its histogram. */
+/** State of the message browser: filter and range settings, the running scan, and the histogram. */
 import { keepPreviousData, useQuery } from '@tanstack/react-query'
 import { useCallback, useEffect, useMemo, useRef } from 'react'
 import { type Histogram, MAX_KEY_SAMPLES, type PayloadFormat, type ScanInput } from '#contract/messages'
@@ -16,7 +16,7 @@ import { requestOf, requiredKey } from './scan/scan-request.ts'
 import { type Scan, useScan } from './scan/use-scan.ts'
 import { DEFAULT_VIEW, MessagesLink, type MessagesView, parseView, viewOfLink } from './view.ts'
 
-export interface Messages extends TopicFormats {
+export interface MessageBrowserState extends TopicFormats {
   readonly view: MessagesView
   readonly change: (change: Partial<MessagesView>) => void
   readonly scan: Scan
@@ -33,18 +33,18 @@ export interface Messages extends TopicFormats {
 /** Name of the view in the page state. */
 const VIEW_STATE = 'messages'
 
-export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabProps): Messages {
+export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabProps): MessageBrowserState {
   const connectionId = useConnectionId()
   const { settings } = useSettings()
   const [view, setView] = usePageState(VIEW_STATE, DEFAULT_VIEW, parseView)
   const [refreshCount, setRefreshCount] = usePageState('messages.refreshed', 0)
   const isApplyingLink = useDeepLink(setView)
   const { formats, setFormats } = useTopicFormats(topic)
-  const key = useKeyPartition(topic, view, formats.key)
+  const keyPartitionLookup = useKeyPartition(topic, view, formats.key)
   const request = useMemo(() => {
     // Leave `scope` out of the request key, so that changing it does not restart the scan.
-    const { scope: _, ...shown } = view
-    const range = { ...shown, conditions: [], isCaseSensitive: false, predicate: '' }
+    const { scope: _, ...viewWithoutScope } = view
+    const range = { ...viewWithoutScope, conditions: [], isCaseSensitive: false, predicate: '' }
     const scanRequest = requestOf(view, {
       connectionId,
       topic,
@@ -52,17 +52,26 @@ export function useMessages({ topic, partitionCount, endOffsets }: MessagesTabPr
       rowLimit: settings.scanLimit,
       timeZone: settings.timeZone,
       nowMs: nowMs(),
-      keyPartition: key.partition,
+      keyPartition: keyPartitionLookup.partition,
       formats,
     })
     const otherKeyParts = [refreshCount, settings.scanLimit, settings.timeZone, formats]
     return {
       ...scanRequest,
-      key: JSON.stringify([shown, key.partition, ...otherKeyParts]),
+      key: JSON.stringify([viewWithoutScope, keyPartitionLookup.partition, ...otherKeyParts]),
       rangeKey: JSON.stringify([range, ...otherKeyParts]),
     }
-  }, [view, refreshCount, connectionId, topic, partitionCount, settings, key.partition, formats])
-  const isWaiting = !request.isReady || key.isPending || isApplyingLink
+  }, [
+    view,
+    refreshCount,
+    connectionId,
+    topic,
+    partitionCount,
+    settings,
+    keyPartitionLookup.partition,
+    formats,
+  ])
+  const isWaiting = !request.isReady || keyPartitionLookup.isPending || isApplyingLink
   const scan = useScan(useMemo(() => (isWaiting || !request.isReady ? null : request), [isWaiting, request]))
   const histogram = useHistogram(request.isReady ? request.input : null, { refreshCount, scan })
   const restart = useCallback(() => setRefreshCount(refreshCount + 1), [refreshCount, setRefreshCount])
@@ -86,7 +95,7 @@ function useViewActions(
   view: MessagesView,
   scan: Scan,
   { setView, restart }: { readonly setView: (view: MessagesView) => void; readonly restart: () => void },
-): Pick<Messages, 'change' | 'refresh' | 'isLiveOn' | 'toggleLive'> {
+): Pick<MessageBrowserState, 'change' | 'refresh' | 'isLiveOn' | 'toggleLive'> {
   const { path } = useCurrentPage()
   const isStopped = view.isLive && scan.state === 'ended' && scan.input?.from.type === 'live'
   const isLiveOn = view.isLive && !isStopped
@@ -114,7 +123,7 @@ function useRefreshWhenRecordsArrive(
   endOffsets: readonly number[],
   refresh: () => void,
 ): void {
-  const checkedSum = useRef(0)
+  const lastEndOffsetSum = useRef(0)
   const partitions = input?.partitions ?? []
   const endOffsetSum = endOffsets
     .filter((_, partition) => partitions.length === 0 || partitions.includes(partition))
@@ -122,8 +131,8 @@ function useRefreshWhenRecordsArrive(
   const isWholeLog = input?.from.type === 'earliest' && input.to.type === 'latest'
   const isEmpty = isWholeLog && state === 'ended' && model.end === 'end' && model.scannedRecords === 0
   useEffect(() => {
-    if (!isEmpty || endOffsetSum === checkedSum.current) return
-    checkedSum.current = endOffsetSum
+    if (!isEmpty || endOffsetSum === lastEndOffsetSum.current) return
+    lastEndOffsetSum.current = endOffsetSum
     refresh()
   }, [isEmpty, endOffsetSum, refresh])
 }

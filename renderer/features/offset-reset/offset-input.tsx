@@ -9,7 +9,7 @@ export interface OffsetInputProps {
   readonly onCommit: (offset: number | null) => void
 }
 
-/** The new offset of a partition. Enter applies a typed offset. */
+/** The new offset of a partition. Pressing Enter applies the offset that the user entered. */
 export function OffsetInput({ label, value, tabIndex, onCommit }: OffsetInputProps) {
   const [typed, setTyped] = useState<string | null>(null)
   const displayText = value === null ? '' : formatInteger(value)

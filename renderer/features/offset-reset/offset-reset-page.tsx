@@ -12,7 +12,7 @@ import { keepTabOpen } from '../../navigation/tab-store.ts'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { FieldProblemContext } from './commit-field.tsx'
 import { appliedDraft, createDraft, ResetDraft, ResetSearch } from './draft.ts'
-import { LiveStrip } from './live-strip.tsx'
+import { LiveBanner } from './live-banner.tsx'
 import { withResult } from './plan-rows.ts'
 import { PlanView } from './plan-view.tsx'
 import { ResetHeader } from './reset-header.tsx'
@@ -61,7 +61,7 @@ export function OffsetResetPage({ groupId }: OffsetResetProps) {
       }}
     >
       <ResetHeader groupId={groupId} reset={reset} memberCount={members.length} onLeave={leave} />
-      <LiveStrip
+      <LiveBanner
         members={members}
         reset={reset}
         isNew={planned?.every(({ committedOffset }) => committedOffset === null) ?? false}

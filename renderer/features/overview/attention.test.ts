@@ -1,7 +1,7 @@
 import { describe, expect, it } from 'vitest'
 import type { Broker, ClusterSummary } from '#contract/brokers'
 import type { ClusterMap } from '#contract/cluster-map'
-import type { GroupFigures } from '#contract/history'
+import type { GroupStats } from '#contract/history'
 import { fakeLocalNode } from '../../testing/fake-local-node.ts'
 import { attentionItems, type ClusterFacts, joinNames, partitionsText } from './attention.ts'
 
@@ -33,7 +33,7 @@ const summary = (part: Partial<ClusterSummary> = {}): ClusterSummary => ({
   ...part,
 })
 
-const group = (part: Partial<GroupFigures> = {}): GroupFigures => ({
+const group = (part: Partial<GroupStats> = {}): GroupStats => ({
   groupId: 'billing',
   memberCount: 3,
   topics: ['orders'],

@@ -1,7 +1,7 @@
 /** Decides which problems of a cluster need attention. */
 import type { Broker, ClusterSummary } from '#contract/brokers'
 import type { ClusterMap } from '#contract/cluster-map'
-import type { GroupFigures } from '#contract/history'
+import type { GroupStats } from '#contract/history'
 import type { LocalNode } from '#contract/local-cluster'
 import { formatBytes, formatRate } from '../../lib/format-bytes.ts'
 import { formatDuration } from '../../lib/format-duration.ts'
@@ -47,7 +47,7 @@ export interface ClusterFacts {
   readonly nodes: readonly LocalNode[]
   /** Controllers that are down, if the quorum has no majority. */
   readonly lostControllers: readonly LocalNode[]
-  readonly groups: readonly GroupFigures[]
+  readonly groups: readonly GroupStats[]
   readonly lagHistories: ReadonlyMap<string, LagHistory>
   /** Start of the oldest current ISR change; null if unknown. */
   readonly outOfSyncSinceMs: number | null
@@ -67,7 +67,7 @@ export function attentionItems(facts: ClusterFacts): readonly AttentionItem[] {
 }
 
 /** Returns whether a group is so far behind that the overview reports it. */
-export function isBehind({ lagRecords, behind, memberCount, writtenPerSecond }: GroupFigures): boolean {
+export function isBehind({ lagRecords, behind, memberCount, writtenPerSecond }: GroupStats): boolean {
   // Without rates, a long time between two samples looks like a long delay.
   if (lagRecords === null || lagRecords === 0 || writtenPerSecond === null) return false
   if (behind !== null && behind.seconds < MIN_DELAY_SECONDS) return false
@@ -182,7 +182,7 @@ function absenceReason(absence: Absence | null): string {
   return `${missingCount} of ${plural(usualCount, 'member')} ${missingCount === 1 ? 'was' : 'were'} away for ${duration}`
 }
 
-function paceReason({ memberCount, zeroInSeconds, readPerSecond, writtenPerSecond }: GroupFigures): string {
+function paceReason({ memberCount, zeroInSeconds, readPerSecond, writtenPerSecond }: GroupStats): string {
   if (memberCount === 0) return 'no member reads'
   if (zeroInSeconds !== null) return `catches up in about ${roughDuration(zeroInSeconds)}`
   return `reads ${formatRate(readPerSecond ?? 0)}, ${formatRate(writtenPerSecond ?? 0)} are written`

@@ -1,5 +1,5 @@
 import type { GroupListing } from '#contract/groups'
-import type { GroupFigures } from '#contract/history'
+import type { GroupStats } from '#contract/history'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { errorMessage } from '../../domain/describe-error.tsx'
 import { LagAge } from '../../domain/lag-age.tsx'
@@ -14,7 +14,7 @@ import { SkeletonRows } from './skeleton-rows.tsx'
 
 export interface GroupTableProps {
   /** The statistics of the last sample. Empty before the first sample. */
-  readonly figures: readonly GroupFigures[] | undefined
+  readonly stats: readonly GroupStats[] | undefined
   readonly error: unknown
   /** The groups of the cluster. Undefined while they load. */
   readonly groups: readonly GroupListing[] | undefined
@@ -25,10 +25,10 @@ export interface GroupTableProps {
 }
 
 /** The consumer groups with the highest lag, with their delay and the time until the lag is zero. */
-export function GroupTable({ figures, error, groups, unreachable, rowCount }: GroupTableProps) {
+export function GroupTable({ stats, error, groups, unreachable, rowCount }: GroupTableProps) {
   const connectionId = useConnectionId()
   const missing = missingGroupsText(unreachable)
-  const rows = figures ?? []
+  const rows = stats ?? []
   const isWaiting = rows.length === 0 && error === null && groups?.length !== 0
   return (
     <section>
@@ -66,7 +66,7 @@ export function GroupTable({ figures, error, groups, unreachable, rowCount }: Gr
   )
 }
 
-function GroupRow({ group }: { readonly group: GroupFigures }) {
+function GroupRow({ group }: { readonly group: GroupStats }) {
   const { groupId, memberCount, lagRecords, behind, zeroInSeconds } = group
   return (
     <tr>

@@ -8,7 +8,7 @@ import { Age } from '../../domain/age.tsx'
 import { useConnection } from '../../domain/connection-context.tsx'
 import { Failure } from '../../domain/describe-error.tsx'
 import { groupQueries, topicQueries } from '../../domain/queries.ts'
-import { UnsavedSamplesStrip } from '../../domain/unsaved-samples.tsx'
+import { UnsavedSamplesBanner } from '../../domain/unsaved-samples.tsx'
 import { useClusterMap } from '../../domain/use-cluster-map.ts'
 import { useClusterSummary } from '../../domain/use-cluster-summary.ts'
 import { useLocalNodes } from '../../domain/use-local-nodes.ts'
@@ -25,7 +25,7 @@ import { GroupTable } from './group-table.tsx'
 import { HistoryCharts } from './history-charts.tsx'
 import { outOfSyncSince } from './out-of-sync-since.ts'
 import { TopicTable } from './topic-table.tsx'
-import { useGroupFigures, useLagHistories } from './use-history.ts'
+import { useGroupStats, useLagHistories } from './use-history.ts'
 import './overview.css'
 
 /** Maximum number of topics whose statistics are loaded. */
@@ -45,8 +45,8 @@ export function OverviewPage() {
   const { query, summary, lostControllers } = useClusterSummary()
   const topics = useQuery(topicQueries.list(client, connection.id))
   const groups = useQuery(groupQueries.list(client, connection.id))
-  const figures = useGroupFigures()
-  const lagHistories = useLagHistories(figures.data ?? [])
+  const groupStats = useGroupStats()
+  const lagHistories = useLagHistories(groupStats.data ?? [])
   const nodes = useLocalNodes()
   const replicas = useReplicaProblems(summary)
   const visibleTopics = useMemo(() => topics.data?.filter(({ isInternal }) => !isInternal), [topics.data])
@@ -62,7 +62,7 @@ export function OverviewPage() {
           summary,
           nodes,
           lostControllers,
-          groups: figures.data ?? [],
+          groups: groupStats.data ?? [],
           lagHistories,
           ...replicas,
         })
@@ -72,7 +72,7 @@ export function OverviewPage() {
       readAtMs={query.dataUpdatedAt}
       summary={<Verdict summary={summary} items={items} isFailed={query.isError} />}
     >
-      <UnsavedSamplesStrip />
+      <UnsavedSamplesBanner />
       <PageScroll>
         <div className="overview">
           <HistoryCharts lagHistories={lagHistories} />
@@ -88,8 +88,8 @@ export function OverviewPage() {
               <div className="overview-columns">
                 <BrokerTable brokers={summary?.brokers} />
                 <GroupTable
-                  figures={figures.data}
-                  error={figures.error}
+                  stats={groupStats.data}
+                  error={groupStats.error}
                   groups={groups.data?.groups}
                   unreachable={groups.data?.unreachable ?? NO_BROKERS}
                   rowCount={Math.max(MIN_GROUP_ROWS, summary?.brokers.length ?? 0)}

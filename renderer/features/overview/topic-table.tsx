@@ -2,7 +2,7 @@ import { useEffect, useMemo, useRef, useState } from 'react'
 import type { TopicStats, TopicSummary } from '#contract/topics'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { TopicLink } from '../../domain/topic-link.tsx'
-import type { LoadedFiguresByName } from '../../domain/use-batched-figures.ts'
+import type { LoadedStatsByName } from '../../domain/use-batched-stats.ts'
 import { Bytes, Count, Rate } from '../../domain/values.tsx'
 import { plural } from '../../lib/format-number.ts'
 import { PageLink } from '../../navigation/navigation.tsx'
@@ -20,7 +20,7 @@ const ORDER_INTERVAL_MS = 60_000
 export interface TopicTableProps {
   /** All topics that are not internal. Undefined while they load. */
   readonly topics: readonly TopicSummary[] | undefined
-  readonly byName: LoadedFiguresByName<TopicStats>
+  readonly byName: LoadedStatsByName<TopicStats>
 }
 
 /** The topics with the highest rates, then the largest topics. */
@@ -30,7 +30,7 @@ export function TopicTable({ topics, byName }: TopicTableProps) {
   const topicByName = useMemo(() => new Map(topics?.map((topic) => [topic.name, topic])), [topics])
   const rows = names.flatMap((name) => {
     const topic = topicByName.get(name)
-    return topic === undefined ? [] : [{ topic, stats: byName.get(name)?.figures }]
+    return topic === undefined ? [] : [{ topic, stats: byName.get(name)?.stats }]
   })
   const history = useTopicHistory(names)
   return (
@@ -96,13 +96,13 @@ export function TopicTable({ topics, byName }: TopicTableProps) {
 /** Returns the names of the busiest topics. The order changes at most once a minute, so that rows keep their places. */
 function useBusiestTopics({ topics, byName }: TopicTableProps): readonly string[] {
   const [names, setNames] = useState<readonly string[]>([])
-  const figures = useRef(byName)
+  const latestStats = useRef(byName)
   useEffect(() => {
-    figures.current = byName
+    latestStats.current = byName
   })
   const loadedCount = byName.size
   useEffect(() => {
-    const sort = () => setNames(busiestTopics(topics ?? [], figures.current))
+    const sort = () => setNames(busiestTopics(topics ?? [], latestStats.current))
     sort()
     const timer = setInterval(sort, ORDER_INTERVAL_MS)
     return () => clearInterval(timer)
@@ -112,15 +112,15 @@ function useBusiestTopics({ topics, byName }: TopicTableProps): readonly string[
 
 function busiestTopics(
   topics: readonly TopicSummary[],
-  byName: LoadedFiguresByName<TopicStats>,
+  byName: LoadedStatsByName<TopicStats>,
 ): readonly string[] {
-  const figuresOf = (name: string) => byName.get(name)?.figures
+  const statsOf = (name: string) => byName.get(name)?.stats
   return topics
     .map(({ name }) => name)
     .sort(
       (left, right) =>
-        (figuresOf(right)?.recordsPerSec ?? 0) - (figuresOf(left)?.recordsPerSec ?? 0) ||
-        (figuresOf(right)?.sizeBytes ?? 0) - (figuresOf(left)?.sizeBytes ?? 0),
+        (statsOf(right)?.recordsPerSec ?? 0) - (statsOf(left)?.recordsPerSec ?? 0) ||
+        (statsOf(right)?.sizeBytes ?? 0) - (statsOf(left)?.sizeBytes ?? 0),
     )
     .slice(0, ROWS)
 }

@@ -2,7 +2,7 @@
 import { queryOptions, useQueries, useQuery } from '@tanstack/react-query'
 import { useMemo } from 'react'
 import type { AppClient } from '#contract'
-import type { GroupFigures } from '#contract/history'
+import type { GroupStats } from '#contract/history'
 import type { ConnectionId } from '#contract/values'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
@@ -46,7 +46,7 @@ export function useClusterHistory() {
 }
 
 /** The current statistics of all groups, largest lag first. */
-export function useGroupFigures() {
+export function useGroupStats() {
   const client = useClient()
   const connectionId = useConnectionId()
   return useQuery({
@@ -80,7 +80,7 @@ export function useTopicHistory(topics: readonly string[]): ReadonlyMap<string, 
 const NO_HISTORY: ReadonlyMap<string, readonly (number | null)[]> = new Map()
 
 /** Returns when each lagging group fell behind, and whether it had lost members. */
-export function useLagHistories(groups: readonly GroupFigures[]): ReadonlyMap<string, LagHistory> {
+export function useLagHistories(groups: readonly GroupStats[]): ReadonlyMap<string, LagHistory> {
   const client = useClient()
   const connectionId = useConnectionId()
   const ids = groups

@@ -59,7 +59,7 @@ export function SchemasPage() {
   const actions = useSubjectActions()
   const { readOnlyReason } = useGuardedAction()
   const filter = { text, type }
-  const { rows, counts, figures, isSearching } = useSubjectRows({
+  const { rows, counts, stats, isSearching } = useSubjectRows({
     subjects,
     visibleNames,
     filter,
@@ -165,7 +165,7 @@ export function SchemasPage() {
             totalCount={subjects.length}
             url={registry?.url ?? null}
             updatedAtMs={list.dataUpdatedAt}
-            error={list.error ?? figures.error}
+            error={list.error ?? stats.error}
           />
           <SubjectInspector row={rows.find(({ subject }) => subject === active)} actions={actions} />
         </>

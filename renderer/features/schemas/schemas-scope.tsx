@@ -2,7 +2,7 @@ import { Age } from '../../domain/age.tsx'
 import { errorMessage } from '../../domain/describe-error.tsx'
 import { formatInteger, plural } from '../../lib/format-number.ts'
 import { StateDot } from '../../ui/badge.tsx'
-import { Figure } from '../../ui/page.tsx'
+import { Stat } from '../../ui/page.tsx'
 import { StatusScope } from '../../ui/slots.tsx'
 import type { TypeCounts } from './subject-row.ts'
 
@@ -40,11 +40,11 @@ interface SchemasSummaryProps {
 export function SchemasSummary({ count, counts }: SchemasSummaryProps) {
   return (
     <>
-      <Figure label={count === 1 ? 'subject' : 'subjects'}>{formatInteger(count)}</Figure>
+      <Stat label={count === 1 ? 'subject' : 'subjects'}>{formatInteger(count)}</Stat>
       {counts !== null && count > 0 && (
-        <Figure label={counts.versionCount === 1 ? 'version' : 'versions'}>
+        <Stat label={counts.versionCount === 1 ? 'version' : 'versions'}>
           {formatInteger(counts.versionCount)}
-        </Figure>
+        </Stat>
       )}
       {counts !== null && counts.errorCount > 0 && (
         <StateDot tone="bad" label={`${formatInteger(counts.errorCount)} cannot be read`} />

@@ -6,7 +6,7 @@ import type { SchemaType, SubjectDetails } from '#contract/schemas'
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { schemaQueries } from '../../domain/queries.ts'
-import { type FigureSource, type FiguresView, useBatchedFigures } from '../../domain/use-batched-figures.ts'
+import { type StatsSource, type StatsView, useBatchedStats } from '../../domain/use-batched-stats.ts'
 import type { Sort } from '../../ui/data-table/columns.ts'
 import { useSortedRows } from '../../ui/data-table/use-sorted-rows.ts'
 import { subjectColumns } from './columns.tsx'
@@ -17,7 +17,7 @@ import { matchingRows, type SubjectRow, type TypeCounts, typeCounts } from './su
 const MAX_DETAILS = 200
 /** Up to this number of subjects, the details of all subjects are loaded, so that the type filter can show counts. */
 const SMALL_LIST = 400
-const VIEW_AGE_MS = 10_000
+const VISIBLE_MAX_AGE_MS = 10_000
 const SEARCH_DELAY_MS = 250
 
 export interface SubjectFilter {
@@ -30,7 +30,7 @@ export interface SubjectRows {
   readonly rows: readonly SubjectRow[]
   /** Null until the details of all subjects are loaded. */
   readonly counts: TypeCounts | null
-  readonly figures: FiguresView<SubjectDetails>
+  readonly stats: StatsView<SubjectDetails>
   /** True while the registry searches fields and ids. */
   readonly isSearching: boolean
 }
@@ -45,10 +45,10 @@ export function useSubjectRows(request: {
   const client = useClient()
   const connectionId = useConnectionId()
   const source = useMemo(
-    (): FigureSource<SubjectDetails> => ({
+    (): StatsSource<SubjectDetails> => ({
       queryKey: [...schemaQueries.all(connectionId), 'all-details'],
       maxBatch: MAX_DETAILS,
-      viewAgeMs: VIEW_AGE_MS,
+      visibleMaxAgeMs: VISIBLE_MAX_AGE_MS,
       read: (names, signal) => client.schemas.details({ connectionId, subjects: names }, { signal }),
       nameOf: ({ subject }) => subject,
     }),
@@ -56,14 +56,14 @@ export function useSubjectRows(request: {
   )
   const needsAll =
     subjects.length <= SMALL_LIST || filter.type !== null || (sort !== null && sort.columnId !== 'subject')
-  const figures = useBatchedFigures(source, { visibleNames, allNames: subjects, needsAll })
+  const stats = useBatchedStats(source, { visibleNames, allNames: subjects, needsAll })
   const text = filter.text.trim()
   const [searched] = useDebouncedValue(text, SEARCH_DELAY_MS)
   const search = useQuery(subjectQueries.search(client, connectionId, searched))
   const matches = searched === text ? search.data : undefined
   const all = useMemo(
-    () => subjects.map((subject): SubjectRow => ({ subject, details: figures.byName.get(subject)?.figures })),
-    [subjects, figures.byName],
+    () => subjects.map((subject): SubjectRow => ({ subject, details: stats.byName.get(subject)?.stats })),
+    [subjects, stats.byName],
   )
   const sorted = useSortedRows(all, subjectColumns, sort)
   const rows = useMemo(
@@ -71,5 +71,5 @@ export function useSubjectRows(request: {
     [sorted, text, filter.type, matches],
   )
   const counts = useMemo(() => typeCounts(all), [all])
-  return { rows, counts, figures, isSearching: text !== '' && matches === undefined && !search.isError }
+  return { rows, counts, stats, isSearching: text !== '' && matches === undefined && !search.isError }
 }

@@ -94,7 +94,7 @@ export function NameTree({
           {list.getVirtualItems().map(({ index: at, start }) => {
             const row = rows[at]
             if (row === undefined) return null
-            const count = stats.get(row.topic ?? '')?.figures.recordCount ?? null
+            const count = stats.get(row.topic ?? '')?.stats.recordCount ?? null
             const Chevron = row.isOpen ? ChevronDown : ChevronRight
             return (
               <div

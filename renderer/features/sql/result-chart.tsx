@@ -43,7 +43,7 @@ export function ResultChart({ hasGrid, ...result }: ChartProps & { readonly hasG
           }
         />
       )}
-      <Figure
+      <ChartFrame
         columns={columns}
         chart={chart}
         setChosen={setChosen}
@@ -70,7 +70,7 @@ function useChart({ columns, rows }: ChartProps) {
   return { chart, setChosen }
 }
 
-function Figure({
+function ChartFrame({
   columns,
   chart,
   setChosen,

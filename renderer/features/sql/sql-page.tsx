@@ -17,7 +17,7 @@ import { sqlQueries } from './queries.ts'
 import { QueryActions } from './query-actions.tsx'
 import { applyOpeningState, changeQueryState, readQueryState, titleOf, useQueryState } from './query-tabs.ts'
 import { Results } from './results.tsx'
-import { ScanStrip } from './scan-strip.tsx'
+import { ScanBanner } from './scan-banner.tsx'
 import { conditionHints } from './scan-text.ts'
 import { SidePanel } from './side-panel.tsx'
 import { spansAt, statementOf, useRun } from './use-run.ts'
@@ -92,7 +92,7 @@ function QueryTab({ path, name }: { readonly path: string; readonly name: string
         describe={(word) => describeWord(vocabulary(), word)}
       />
       <Parameters path={path} text={text} onEdit={run.dismiss} onRun={onRun} />
-      <ScanStrip
+      <ScanBanner
         {...check}
         run={run.state}
         problem={problem?.message}

@@ -22,7 +22,7 @@ const STARTING: SqlProgress = { step: 'Starting', doneRecords: 0, totalRecords: 
 const controllers = new Map<string, AbortController>()
 onTabClosed((path) => controllers.get(path)?.abort())
 
-/** The progress changes often. It is separate from the state, so that only `ScanStrip` re-renders. */
+/** The progress changes often. It is separate from the state, so that only `ScanBanner` re-renders. */
 export function useProgress(): SqlProgress {
   return usePageState('progress', STARTING)[0]
 }

@@ -4,7 +4,7 @@ import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { Failure } from '../../domain/describe-error.tsx'
 import { groupStateIndicator } from '../../domain/group-state.ts'
-import { MissingGroupsStrip } from '../../domain/missing-groups.tsx'
+import { MissingGroupsBanner } from '../../domain/missing-groups.tsx'
 import { groupQueries, topicQueries } from '../../domain/queries.ts'
 import { GroupLink } from '../../domain/topic-link.tsx'
 import { Count, LagBadge } from '../../domain/values.tsx'
@@ -65,7 +65,7 @@ export function ConsumersTab({ name }: { readonly name: string }) {
   const openPage = useOpenPage()
   return (
     <>
-      <MissingGroupsStrip brokerIds={unreachable} />
+      <MissingGroupsBanner brokerIds={unreachable} />
       <DataTable
         label="Consumer groups of the topic"
         rows={consumers.data ?? []}

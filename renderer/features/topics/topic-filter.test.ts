@@ -35,8 +35,8 @@ const row = (part: Partial<TopicRow> = {}): TopicRow => ({
   rates: undefined,
   ...part,
 })
-const passes = (text: string, summary = topic(), figures: TopicStats | undefined = stats()) =>
-  parseTopicFilter(text).test(row({ topic: summary, stats: figures }))
+const passes = (text: string, summary = topic(), topicStats: TopicStats | undefined = stats()) =>
+  parseTopicFilter(text).test(row({ topic: summary, stats: topicStats }))
 
 describe('parseTopicFilter', () => {
   it.each([
@@ -104,8 +104,8 @@ describe('parseTopicFilter', () => {
   })
 
   it('needs the statistics of all topics only for conditions on statistics', () => {
-    expect(parseTopicFilter('shop rf:3').needsFigures).toBe(false)
-    expect(parseTopicFilter('empty').needsFigures).toBe(true)
+    expect(parseTopicFilter('shop rf:3').needsStats).toBe(false)
+    expect(parseTopicFilter('empty').needsStats).toBe(true)
   })
 
   it.each(PRESETS.map(({ filter }) => filter))('accepts the quick filter %j', (filter) => {

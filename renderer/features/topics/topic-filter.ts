@@ -17,7 +17,7 @@ import type { TopicRow } from './topic-row.ts'
 
 export interface TopicFilter {
   readonly test: (row: TopicRow) => boolean
-  readonly needsFigures: boolean
+  readonly needsStats: boolean
   /** True if the list must include internal topics. */
   readonly includesInternal: boolean
   readonly problem: string | null
@@ -27,14 +27,14 @@ interface TopicPart extends FilterPart<TopicRow> {
   readonly includesInternal?: boolean
 }
 
-const usesTopicList = { needsFigures: false } as const
-const usesStatistics = { needsFigures: true } as const
+const usesTopicList = { needsStats: false } as const
+const usesStatistics = { needsStats: true } as const
 
 const LANGUAGE: FilterLanguage<TopicRow, TopicPart> = {
   textOf: ({ topic }) => topic.name,
   keywords: {
-    empty: { test: ({ stats }) => stats?.recordCount === 0 && !stats.isPartial, needsFigures: true },
-    idle: { test: ({ stats }) => stats?.recordsPerSec === 0, needsFigures: true },
+    empty: { test: ({ stats }) => stats?.recordCount === 0 && !stats.isPartial, needsStats: true },
+    idle: { test: ({ stats }) => stats?.recordsPerSec === 0, needsStats: true },
     internal: { test: ({ topic }) => topic.isInternal, includesInternal: true },
     unhealthy: { test: ({ topic }) => isUnhealthy(topic) },
     'under-replicated': { test: ({ topic }) => topic.underReplicatedCount > 0 },

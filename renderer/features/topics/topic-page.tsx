@@ -17,7 +17,7 @@ import { Badge, StateDot } from '../../ui/badge.tsx'
 import { Button, IconButton } from '../../ui/button.tsx'
 import { MenuButton } from '../../ui/menu.tsx'
 import { MiddleText } from '../../ui/middle-text.tsx'
-import { Figure, Page } from '../../ui/page.tsx'
+import { Page, Stat } from '../../ui/page.tsx'
 import { Skeleton } from '../../ui/skeleton.tsx'
 import { TabPanel, Tabs } from '../../ui/tabs.tsx'
 import { ConfigurationTab } from './configuration-tab.tsx'
@@ -191,11 +191,11 @@ function TopicSummaryLine({
           {subject.endsWith('-key') ? 'Key schema' : 'Schema'}
         </PageLink>
       ))}
-      <Figure label={recordsLabel(totals.records.value, detail.cleanupPolicy)}>
+      <Stat label={recordsLabel(totals.records.value, detail.cleanupPolicy)}>
         <AtLeast isPartial={isAtLeast(totals.records)}>
           <Count value={totals.records.value} />
         </AtLeast>
-      </Figure>
+      </Stat>
       <AtLeast isPartial={isAtLeast(totals.bytes)}>
         <Bytes value={totals.bytes.value} />
       </AtLeast>

@@ -21,7 +21,7 @@ import { DataTable, type DataTableHandle } from '../../ui/data-table/data-table.
 import { useSortedRows } from '../../ui/data-table/use-sorted-rows.ts'
 import { useTablePreferences } from '../../ui/data-table/use-table-preferences.ts'
 import { EmptyState } from '../../ui/empty-state.tsx'
-import { Figure, Page } from '../../ui/page.tsx'
+import { Page, Stat } from '../../ui/page.tsx'
 import { useInspector } from '../../ui/slots.tsx'
 import { STATS_COLUMNS, topicColumns } from './columns.tsx'
 import { CreateTopicDialog } from './create-topic-dialog.tsx'
@@ -63,7 +63,7 @@ export function TopicsPage() {
     () => (list.data ?? []).filter(({ isInternal }) => includesInternal || !isInternal),
     [list.data, includesInternal],
   )
-  const needsAll = filter.needsFigures || STATS_COLUMNS.has(preferences.sort?.columnId ?? '')
+  const needsAll = filter.needsStats || STATS_COLUMNS.has(preferences.sort?.columnId ?? '')
   const { rows: allRows, loadedCount, error: statsError } = useTopicRows(topics, { visibleNames, needsAll })
   const sorted = useSortedRows(allRows, topicColumns, preferences.sort)
   const rows = useMemo(() => sorted.filter(filter.test), [sorted, filter])
@@ -167,10 +167,8 @@ function TopicsSummary({ topics, onUnhealthy }: TopicsSummaryProps) {
   const unhealthyCount = topics.filter(isUnhealthy).length
   return (
     <>
-      <Figure label={topics.length === 1 ? 'topic' : 'topics'}>{formatInteger(topics.length)}</Figure>
-      <Figure label={partitionCount === 1 ? 'partition' : 'partitions'}>
-        {formatInteger(partitionCount)}
-      </Figure>
+      <Stat label={topics.length === 1 ? 'topic' : 'topics'}>{formatInteger(topics.length)}</Stat>
+      <Stat label={partitionCount === 1 ? 'partition' : 'partitions'}>{formatInteger(partitionCount)}</Stat>
       {unhealthyCount > 0 && (
         <button type="button" className="topics-unhealthy" onClick={onUnhealthy}>
           <StateDot tone="notice" label={`${formatInteger(unhealthyCount)} unhealthy`} />

@@ -4,7 +4,7 @@ import { MAX_RATES_TOPICS, type TopicLag, type TopicRates, type TopicSummary } f
 import { useClient } from '../../bridge/client-context.tsx'
 import { useConnectionId } from '../../domain/connection-context.tsx'
 import { topicQueries } from '../../domain/queries.ts'
-import { type FigureSource, type FiguresView, useBatchedFigures } from '../../domain/use-batched-figures.ts'
+import { type StatsSource, type StatsView, useBatchedStats } from '../../domain/use-batched-stats.ts'
 import { useTopicStats } from '../../domain/use-topic-stats.ts'
 import { memoizeTopicRow, type TopicRow } from './topic-row.ts'
 
@@ -37,9 +37,9 @@ export function useTopicRows(
       topics.map((topic) =>
         memoizeTopicRow(topic, {
           topic,
-          stats: byName.get(topic.name)?.figures,
+          stats: byName.get(topic.name)?.stats,
           lag: lagOf(topic.name),
-          rates: ratesByName.get(topic.name)?.figures,
+          rates: ratesByName.get(topic.name)?.stats,
         }),
       ),
     [topics, byName, lagOf, ratesByName],
@@ -64,18 +64,18 @@ function useTopicLags(): (topic: string) => TopicLag | null | undefined {
   }, [data])
 }
 
-function useTopicRates(visibleNames: readonly string[]): FiguresView<TopicRates> {
+function useTopicRates(visibleNames: readonly string[]): StatsView<TopicRates> {
   const client = useClient()
   const connectionId = useConnectionId()
   const source = useMemo(
-    (): FigureSource<TopicRates> => ({
+    (): StatsSource<TopicRates> => ({
       queryKey: [...topicQueries.all(connectionId), 'rates'],
       maxBatch: MAX_RATES_TOPICS,
-      viewAgeMs: RATES_REFRESH_MS,
+      visibleMaxAgeMs: RATES_REFRESH_MS,
       read: (names, signal) => client.topics.rates({ connectionId, names }, { signal }),
       nameOf: ({ name }) => name,
     }),
     [client, connectionId],
   )
-  return useBatchedFigures(source, { visibleNames, allNames: NO_NAMES, needsAll: false })
+  return useBatchedStats(source, { visibleNames, allNames: NO_NAMES, needsAll: false })
 }

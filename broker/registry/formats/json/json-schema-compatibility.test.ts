@@ -1,21 +1,21 @@
 import { describe, expect, it } from 'vitest'
 import { expectLevels, MIN_PAIR_COUNT } from '../../testing/expect-levels.ts'
 import { jsonSchemaFormat } from './json-schema-format.ts'
-import { ARRAY_PAIRS } from './pairs/array-pairs.ts'
-import { DRAFT_PAIRS } from './pairs/draft-pairs.ts'
-import { OBJECT_PAIRS } from './pairs/object-pairs.ts'
-import { REFERENCE_PAIRS } from './pairs/reference-pairs.ts'
+import { ARRAY_COMPATIBILITY_CASES } from './pairs/array-pairs.ts'
+import { DRAFT_COMPATIBILITY_CASES } from './pairs/draft-pairs.ts'
+import { OBJECT_COMPATIBILITY_CASES } from './pairs/object-pairs.ts'
+import { REFERENCE_COMPATIBILITY_CASES } from './pairs/reference-pairs.ts'
 import type { Schema } from './pairs/schema-pair.ts'
-import { UNION_PAIRS } from './pairs/union-pairs.ts'
-import { VALUE_PAIRS } from './pairs/value-pairs.ts'
+import { UNION_COMPATIBILITY_CASES } from './pairs/union-pairs.ts'
+import { VALUE_COMPATIBILITY_CASES } from './pairs/value-pairs.ts'
 
 const TABLES = [
-  ['values', VALUE_PAIRS],
-  ['objects', OBJECT_PAIRS],
-  ['arrays', ARRAY_PAIRS],
-  ['unions', UNION_PAIRS],
-  ['references', REFERENCE_PAIRS],
-  ['drafts', DRAFT_PAIRS],
+  ['values', VALUE_COMPATIBILITY_CASES],
+  ['objects', OBJECT_COMPATIBILITY_CASES],
+  ['arrays', ARRAY_COMPATIBILITY_CASES],
+  ['unions', UNION_COMPATIBILITY_CASES],
+  ['references', REFERENCE_COMPATIBILITY_CASES],
+  ['drafts', DRAFT_COMPATIBILITY_CASES],
 ] as const
 
 const parse = (schema: Schema) => jsonSchemaFormat.parse(JSON.stringify(schema), [])

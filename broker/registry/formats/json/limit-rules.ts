@@ -11,7 +11,7 @@ export interface LimitRule {
   readonly isMaximum: boolean
   /** The incompatibility when the previous schema has no such limit. */
   readonly added: IncompatibilityType
-  /** The incompatibility when the next limit accepts fewer values. */
+  /** The incompatibility to report when the new schema tightens the limit. */
   readonly tightened: IncompatibilityType
 }
 

@@ -22,12 +22,13 @@ export function compareFields(
   to: readonly ListedField[],
 ): readonly FieldChange[] {
   const before = new Map(from.map((field) => [field.path, field]))
-  const names = new Set(to.map(({ path }) => path))
+  const newPaths = new Set(to.map(({ path }) => path))
   const byAlias = new Map(from.flatMap((field) => field.aliases.map((alias) => [alias, field] as const)))
   const matchedPaths = new Set<string>()
   const changes = to.flatMap((field): readonly FieldChange[] => {
     const previousField = before.get(field.path)
-    const renamed = previousField === undefined ? findRenamed(field, { before, byAlias, names }) : undefined
+    const renamed =
+      previousField === undefined ? findRenamed(field, { before, byAlias, newPaths }) : undefined
     const old = previousField ?? renamed
     const { path, type } = field
     if (old === undefined) return [{ path, change: 'added', before: null, after: type }]
@@ -51,12 +52,12 @@ function findRenamed(
   known: {
     readonly before: ReadonlyMap<string, ListedField>
     readonly byAlias: ReadonlyMap<string, ListedField>
-    readonly names: ReadonlySet<string>
+    readonly newPaths: ReadonlySet<string>
   },
 ): ListedField | undefined {
   return aliases
     .map((alias) => known.before.get(alias) ?? known.byAlias.get(alias))
-    .find((field) => field !== undefined && !known.names.has(field.path))
+    .find((field) => field !== undefined && !known.newPaths.has(field.path))
 }
 
 function comparePair(old: ListedField, field: ListedField): readonly FieldChange[] {

@@ -1,4 +1,4 @@
-/** Lists the properties of a JSON Schema. The schema is valid. */
+/** Lists the properties of a JSON Schema. Assumes that the schema is valid. */
 import { type JsonValue, parseExactJson } from '#broker/serde/exact-json'
 import type { ReferencedSchema } from '#broker/serde/schema-source'
 import { pointerSteps } from '../json-text.ts'
@@ -15,6 +15,7 @@ interface SchemaWithDocument {
 
 interface TypeInfo {
   readonly text: string
+  /** The full type, which is used for comparison. Unlike `text`, it lists the values of an enum. */
   readonly signature: string
   /** The objects whose properties are nested fields. */
   readonly objects: readonly SchemaWithDocument[]
@@ -79,9 +80,9 @@ class PropertyList {
     }
   }
 
-  #typeOf(located: SchemaWithDocument, depth: number): TypeInfo {
+  #typeOf(schemaWithDocument: SchemaWithDocument, depth: number): TypeInfo {
     if (depth > MAX_FIELD_DEPTH) return scalarType('any')
-    const { schema, document } = this.#follow(located)
+    const { schema, document } = this.#follow(schemaWithDocument)
     const inner = (value: JsonValue | undefined) =>
       this.#typeOf({ schema: isObject(value) ? value : {}, document }, depth + 1)
     if (Array.isArray(schema['enum'])) {
@@ -109,19 +110,20 @@ class PropertyList {
 
   /** Follows `$ref` to a schema with a type. Treats an unresolved reference as `any`. */
   #follow(start: SchemaWithDocument): SchemaWithDocument {
-    let located = start
+    let schemaWithDocument = start
     for (let depth = 0; depth < MAX_FIELD_DEPTH; depth += 1) {
-      const reference = located.schema['$ref']
-      if (typeof reference !== 'string') return located
+      const reference = schemaWithDocument.schema['$ref']
+      if (typeof reference !== 'string') return schemaWithDocument
       const [name = '', pointer = ''] = reference.split('#')
       const text = this.#documents.get(name)
-      const document = name === '' ? located.document : text === undefined ? null : parseExactJson(text)
+      const document =
+        name === '' ? schemaWithDocument.document : text === undefined ? null : parseExactJson(text)
       const target = pointerSteps(decodeURIComponent(pointer)).reduce<JsonValue>(
         (value, step) => (isObject(value) ? (value[step] ?? null) : null),
         document,
       )
       if (!isObject(target)) break
-      located = { schema: target, document }
+      schemaWithDocument = { schema: target, document }
     }
     return { schema: {}, document: null }
   }

@@ -1,4 +1,4 @@
-/** Locates the problems of a draft in its text, and provides quick fixes. */
+/** Maps the errors of the schema being edited to text ranges, and provides quick fixes. */
 import type { CompatibilityProblem } from '#contract/schemas'
 import type { TextProblem, TextRange } from '../../../ui/code-editor/code-editor-props.ts'
 import { editedRange, moveRange, tokenAt } from '../text-range.ts'

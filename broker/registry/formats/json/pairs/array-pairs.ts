@@ -1,11 +1,11 @@
-/** Pairs of arrays and tuples. */
+/** Compatibility test cases (old schema, new schema) for arrays and tuples. */
 import { FLAG, INTEGER, NUMBER, open, type SchemaPairRow, TEXT } from './schema-pair.ts'
 
 const list = (items: unknown, keywords = {}) => ({ type: 'array', items, ...keywords })
 const ANY_LIST = { type: 'array' }
 const SHORT_TEXT = { type: 'string', maxLength: 5 }
 
-export const ARRAY_PAIRS: readonly SchemaPairRow[] = [
+export const ARRAY_COMPATIBILITY_CASES: readonly SchemaPairRow[] = [
   ['accepts the same items', list(TEXT), list(TEXT), '', ''],
   ['rejects adding an items schema', ANY_LIST, list(TEXT), 'SCHEMA_ADDED', ''],
   [
@@ -17,7 +17,13 @@ export const ARRAY_PAIRS: readonly SchemaPairRow[] = [
   ],
   ['reports the changed type of the items', list(TEXT), list(NUMBER), 'TYPE_CHANGED', 'TYPE_CHANGED'],
   ['accepts wider items', list(INTEGER), list(NUMBER), '', 'TYPE_NARROWED'],
-  ['reports changed items without a type', { items: TEXT }, { items: FLAG }, 'TYPE_CHANGED', 'TYPE_CHANGED'],
+  [
+    'reports changed items if the schema omits `type: array`',
+    { items: TEXT },
+    { items: FLAG },
+    'TYPE_CHANGED',
+    'TYPE_CHANGED',
+  ],
   [
     'compares objects in arrays',
     list(open({ id: TEXT })),
@@ -46,7 +52,7 @@ export const ARRAY_PAIRS: readonly SchemaPairRow[] = [
   ],
   ['rejects adding uniqueItems', ANY_LIST, { type: 'array', uniqueItems: true }, 'UNIQUE_ITEMS_ADDED', ''],
   ['accepts uniqueItems false', ANY_LIST, { type: 'array', uniqueItems: false }, '', ''],
-  ['ignores the schema of contains', ANY_LIST, { type: 'array', contains: TEXT }, '', ''],
+  ['ignores the `contains` keyword', ANY_LIST, { type: 'array', contains: TEXT }, '', ''],
   [
     'reports all changed limits',
     list(TEXT, { minItems: 1, maxItems: 9 }),
@@ -107,7 +113,7 @@ export const ARRAY_PAIRS: readonly SchemaPairRow[] = [
     'ADDITIONAL_ITEMS_REMOVED',
   ],
   [
-    'rejects a limit for additional items',
+    'rejects adding a schema for `additionalItems`',
     list([TEXT]),
     list([TEXT], { additionalItems: NUMBER }),
     'ADDITIONAL_ITEMS_NARROWED',

@@ -9,7 +9,7 @@ const draft2020 = draft('https://json-schema.org/draft/2020-12/schema')
 const list = (keywords: object) => draft2020({ type: 'array', ...keywords })
 const SHORT_TEXT = { type: 'string', maxLength: 5 }
 
-export const DRAFT_PAIRS: readonly SchemaPairRow[] = [
+export const DRAFT_COMPATIBILITY_CASES: readonly SchemaPairRow[] = [
   ['accepts another draft', draft4(open({ a: TEXT })), draft6(open({ a: TEXT })), '', ''],
   ['accepts a newer draft', open({ a: TEXT }), draft2020(open({ a: TEXT })), '', ''],
   [

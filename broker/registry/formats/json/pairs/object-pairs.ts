@@ -4,7 +4,7 @@ import { closed, FLAG, INTEGER, NUMBER, open, partial, type SchemaPairRow, TEXT 
 const SHORT_TEXT = { type: 'string', maxLength: 5 }
 const TEXT_WITH_DEFAULT = { type: 'string', default: '' }
 
-export const OBJECT_PAIRS: readonly SchemaPairRow[] = [
+export const OBJECT_COMPATIBILITY_CASES: readonly SchemaPairRow[] = [
   ['accepts the same object', open({ id: TEXT }), open({ id: TEXT }), '', ''],
   [
     'accepts another order of properties',

@@ -18,7 +18,7 @@ const chain = (value: unknown) => ({
   definitions: { a: closed({ b: ref('b') }), b: closed({ a: ref('a'), value }) },
 })
 
-export const REFERENCE_PAIRS: readonly SchemaPairRow[] = [
+export const REFERENCE_COMPATIBILITY_CASES: readonly SchemaPairRow[] = [
   ['accepts the same definition', objectWithRef(TEXT), objectWithRef(TEXT), '', ''],
   [
     'accepts only a wider limit in a definition',

@@ -8,7 +8,7 @@ const SHORT_TEXT = { type: 'string', maxLength: 5 }
 const CARD = closed({ kind: { const: 'card' }, number: TEXT })
 const CASH = closed({ kind: { const: 'cash' }, till: INTEGER })
 
-export const UNION_PAIRS: readonly SchemaPairRow[] = [
+export const UNION_COMPATIBILITY_CASES: readonly SchemaPairRow[] = [
   ['accepts the same oneOf', oneOf(TEXT, NUMBER), oneOf(TEXT, NUMBER), '', ''],
   ['accepts another order in oneOf', oneOf(TEXT, NUMBER), oneOf(NUMBER, TEXT), '', ''],
   ['accepts another order in anyOf', anyOf(TEXT, NUMBER, FLAG), anyOf(FLAG, TEXT, NUMBER), '', ''],

@@ -4,7 +4,7 @@ import { FLAG, INTEGER, NULL, NUMBER, type SchemaPairRow, TEXT } from './schema-
 const text = (keywords: object) => ({ ...TEXT, ...keywords })
 const number = (keywords: object) => ({ ...NUMBER, ...keywords })
 
-export const VALUE_PAIRS: readonly SchemaPairRow[] = [
+export const VALUE_COMPATIBILITY_CASES: readonly SchemaPairRow[] = [
   ['accepts the same type', TEXT, TEXT, '', ''],
   ['accepts a changed title', text({ title: 'Name' }), text({ title: 'Full name' }), '', ''],
   ['accepts a changed description', text({ description: 'a' }), text({ description: 'b' }), '', ''],

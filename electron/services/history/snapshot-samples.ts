@@ -1,6 +1,6 @@
-/** Computes samples from two consecutive sweeps. A sweep is one reading of all offsets and groups of a cluster. */
+/** Computes samples from two consecutive snapshots. A snapshot is one reading of all offsets and groups of a cluster. */
 import { partitionKey } from '../read-offsets.ts'
-import type { GroupPartitionSample, GroupSample, Sweep } from './read-sweep.ts'
+import type { GroupPartitionSample, GroupSample, OffsetsSnapshot } from './read-snapshot.ts'
 
 /** Identifies what a time series measures: the cluster, a topic, a group, or a partition that a group reads. */
 export interface SeriesName {
@@ -18,16 +18,19 @@ export const CLUSTER: SeriesName = { groupId: '', topic: '', partition: -1 }
 export interface Sample extends SeriesName {
   /** Null for topics, and when no partition has a known lag. */
   readonly lagRecords: number | null
-  /** Records read and written in the interval; null in the first sweep. */
+  /** Records read and written in the interval; null in the first snapshot. */
   readonly consumedCount: number | null
   readonly producedCount: number | null
 }
 
 /**
  * Returns the samples of the cluster, its groups and their partitions, and of the topics with new records. `previous` is null
- * for the first sweep, and after a long pause.
+ * for the first snapshot, and after a long pause.
  */
-export function compareSweeps(previous: Sweep | null, current: Sweep): readonly Sample[] {
+export function samplesBetween(
+  previous: OffsetsSnapshot | null,
+  current: OffsetsSnapshot,
+): readonly Sample[] {
   const producedByPartition = new Map<string, number>()
   const byTopic = new Map<string, number>()
   for (const [key, end] of current.endOffsets) {

@@ -8,7 +8,7 @@ import { Progress } from '../../ui/progress.tsx'
 import { isLarge, scanText, scopeChoices } from './scan-text.ts'
 import { type RunState, useProgress } from './use-run.ts'
 
-export interface ScanStripProps {
+export interface ScanBannerProps {
   readonly run: RunState
   /** Undefined without a statement, and while the offsets load. */
   readonly scans: readonly TopicScan[] | undefined
@@ -21,7 +21,7 @@ export interface ScanStripProps {
 }
 
 /** Shows what the statement reads, its progress, or its error. */
-export function ScanStrip(props: ScanStripProps) {
+export function ScanBanner(props: ScanBannerProps) {
   const { run, scans = [], problem } = props
   const { step, doneRecords, totalRecords, recordsPerSec = 0 } = useProgress()
   if (run.type === 'running') {
@@ -82,7 +82,7 @@ function Choices({
   readAtMs,
   onScope,
   onRun,
-}: ScanStripProps & { readonly scans: readonly TopicScan[] }) {
+}: ScanBannerProps & { readonly scans: readonly TopicScan[] }) {
   const group = useRef<HTMLDivElement>(null)
   const choices = scopeChoices(scans, readAtMs, useSettings().settings.timeZone)
   const selected =

@@ -13,24 +13,24 @@ const IDLE_PAUSE_MS = 500
 const SLOW_AFTER_MS = 4_000
 const ERROR_PAUSE_MS = 5_000
 
-export interface LoadedFigures<T> {
-  readonly figures: T
+export interface LoadedStats<T> {
+  readonly stats: T
   readonly readAtMs: number
 }
 
-export type LoadedFiguresByName<T> = ReadonlyMap<string, LoadedFigures<T>>
+export type LoadedStatsByName<T> = ReadonlyMap<string, LoadedStats<T>>
 
 /** The source of the statistics. Must be stable (useMemo), because a new source loads all statistics again. */
-export interface FigureSource<T> {
+export interface StatsSource<T> {
   readonly queryKey: QueryKey
   readonly maxBatch: number
   /** Maximum age of the statistics of visible rows. */
-  readonly viewAgeMs: number
+  readonly visibleMaxAgeMs: number
   readonly read: (names: string[], signal: AbortSignal) => Promise<readonly T[]>
-  readonly nameOf: (figures: T) => string
+  readonly nameOf: (stats: T) => string
 }
 
-export interface FigureRequest {
+export interface StatsRequest {
   /** Names in the visible rows. */
   readonly visibleNames: readonly string[]
   /** All names. Used only if `needsAll` is true. */
@@ -38,20 +38,20 @@ export interface FigureRequest {
   readonly needsAll: boolean
 }
 
-export interface FiguresView<T> {
-  readonly byName: LoadedFiguresByName<T>
+export interface StatsView<T> {
+  readonly byName: LoadedStatsByName<T>
   /** The error of the last batch, or null. */
   readonly error: unknown
   /** True if the current batch takes longer than `SLOW_AFTER_MS`. */
   readonly isLate: boolean
 }
 
-export function useBatchedFigures<T>(source: FigureSource<T>, request: FigureRequest): FiguresView<T> {
+export function useBatchedStats<T>(source: StatsSource<T>, request: StatsRequest): StatsView<T> {
   const { visibleNames, allNames, needsAll } = request
   const queryClient = useQueryClient()
   const [error, setError] = useState<unknown>(null)
   const [isLate, setIsLate] = useState(false)
-  const { data } = useQuery<LoadedFiguresByName<T>>({
+  const { data } = useQuery<LoadedStatsByName<T>>({
     queryKey: source.queryKey,
     queryFn: () => new Map(),
     enabled: false,
@@ -60,17 +60,14 @@ export function useBatchedFigures<T>(source: FigureSource<T>, request: FigureReq
 
   useEffect(() => {
     const controller = new AbortController()
-    const readCache = () => queryClient.getQueryData<LoadedFiguresByName<T>>(source.queryKey) ?? new Map()
+    const readCache = () => queryClient.getQueryData<LoadedStatsByName<T>>(source.queryKey) ?? new Map()
     void loadRepeatedly({
       source,
       signal: controller.signal,
       next: () => nextBatch(source, readCache(), { visibleNames, allNames, needsAll }),
       onRead: (batch) => {
         setError(null)
-        queryClient.setQueryData<LoadedFiguresByName<T>>(
-          source.queryKey,
-          addBatch(source, readCache(), batch),
-        )
+        queryClient.setQueryData<LoadedStatsByName<T>>(source.queryKey, addBatch(source, readCache(), batch))
       },
       onError: setError,
       onLate: setIsLate,
@@ -85,36 +82,36 @@ export function useBatchedFigures<T>(source: FigureSource<T>, request: FigureReq
  * all statistics are up to date.
  */
 function nextBatch<T>(
-  { viewAgeMs, maxBatch }: FigureSource<T>,
-  cached: LoadedFiguresByName<T>,
-  { visibleNames, allNames, needsAll }: FigureRequest,
+  { visibleMaxAgeMs, maxBatch }: StatsSource<T>,
+  cached: LoadedStatsByName<T>,
+  { visibleNames, allNames, needsAll }: StatsRequest,
 ): string[] {
   const now = nowMs()
   const isOlderThan = (maxAgeMs: number) => (name: string) =>
     now - (cached.get(name)?.readAtMs ?? 0) > maxAgeMs
-  const visible = visibleNames.filter(isOlderThan(viewAgeMs)).slice(0, maxBatch)
+  const visible = visibleNames.filter(isOlderThan(visibleMaxAgeMs)).slice(0, maxBatch)
   if (visible.length > 0 || !needsAll) return visible
   const missing = allNames.filter((name) => !cached.has(name)).slice(0, maxBatch)
   return missing.length > 0 ? missing : allNames.filter(isOlderThan(BACKGROUND_AGE_MS)).slice(0, maxBatch)
 }
 
 function addBatch<T>(
-  { nameOf }: FigureSource<T>,
-  cached: LoadedFiguresByName<T>,
+  { nameOf }: StatsSource<T>,
+  cached: LoadedStatsByName<T>,
   batch: readonly T[],
-): LoadedFiguresByName<T> {
+): LoadedStatsByName<T> {
   const readAtMs = nowMs()
   const next = new Map(cached)
-  for (const figures of batch) {
-    const name = nameOf(figures)
+  for (const stats of batch) {
+    const name = nameOf(stats)
     // Keep the old object if nothing changed, so that the row does not re-render.
-    next.set(name, { figures: replaceEqualDeep(cached.get(name)?.figures, figures), readAtMs })
+    next.set(name, { stats: replaceEqualDeep(cached.get(name)?.stats, stats), readAtMs })
   }
   return next
 }
 
-interface FigureLoader<T> {
-  readonly source: FigureSource<T>
+interface StatsLoader<T> {
+  readonly source: StatsSource<T>
   readonly signal: AbortSignal
   readonly next: () => string[]
   readonly onRead: (batch: readonly T[]) => void
@@ -122,7 +119,7 @@ interface FigureLoader<T> {
   readonly onLate: (isLate: boolean) => void
 }
 
-async function loadRepeatedly<T>(loader: FigureLoader<T>): Promise<void> {
+async function loadRepeatedly<T>(loader: StatsLoader<T>): Promise<void> {
   const { source, signal, next, onRead, onError, onLate } = loader
   while (!signal.aborted) {
     const names = document.hidden ? [] : next()
@@ -135,7 +132,7 @@ async function loadRepeatedly<T>(loader: FigureLoader<T>): Promise<void> {
       const batch = await source.read(names, signal)
       if (!signal.aborted) onRead(batch)
     } catch (error) {
-      // The caller of `useBatchedFigures` shows the error.
+      // The caller of `useBatchedStats` shows the error.
       if (!signal.aborted) onError(error)
       await wait(ERROR_PAUSE_MS, signal)
     } finally {

@@ -20,7 +20,7 @@ const END_LABELS = {
   failed: 'Removal failed',
 } as const
 
-export function ClusterStrips({ status }: { readonly status: LocalClusterStatus | undefined }) {
+export function ClusterBanners({ status }: { readonly status: LocalClusterStatus | undefined }) {
   if (status === undefined) return null
   return (
     <>

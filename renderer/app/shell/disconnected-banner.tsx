@@ -5,15 +5,15 @@ import { Button } from '../../ui/button.tsx'
 const RESTART_HINT_ATTEMPTS = 4
 
 /** A notice while the back end is not reachable. The pages keep their old data. */
-export function DisconnectedStrip() {
+export function DisconnectedBanner() {
   const { state, failedAttempts, authError, retry } = useBackendConnection()
   if (state !== 'lost') return null
   if (authError !== null) {
     return (
       <div className="strip strip--bad" role="alert">
         <span className="fill">
-          <strong>Disconnected.</strong> Loupe was restarted and no longer accepts the key of this page. This
-          page shows old data. Open the address that Loupe printed in its terminal.
+          <strong>Disconnected.</strong> Loupe was restarted, so the access token of this page is no longer
+          valid. This page shows old data. Open the address that Loupe printed in its terminal.
         </span>
       </div>
     )

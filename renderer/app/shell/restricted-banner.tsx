@@ -21,7 +21,7 @@ const CHECK_INTERVAL_MS = 5 * 60_000
  * Warns that lists may be incomplete, because brokers silently omit unauthorized resources. A user who is not allowed
  * to list ACLs counts as restricted.
  */
-export function RestrictedStrip() {
+export function RestrictedBanner() {
   const { current, currentId } = useConnections()
   const notice = NOTICES[useCurrentPage().pathPattern]
   const isSecured = current !== undefined && current.security.protocol !== 'PLAINTEXT'

@@ -7,7 +7,7 @@ import { formatTimeOfDay } from '../../lib/format-time.ts'
 import type { ResetPlan } from './use-plan.ts'
 import type { Reset } from './use-reset.ts'
 
-export interface LiveStripProps {
+export interface LiveBannerProps {
   readonly members: ResetPlan['members']
   readonly reset: Reset
   /** True if the group has no members and no committed offsets. */
@@ -15,21 +15,21 @@ export interface LiveStripProps {
 }
 
 /** Whether Kafka accepts a change of the offsets, and the result of the last change. */
-export function LiveStrip({ members, reset, isNew }: LiveStripProps) {
+export function LiveBanner({ members, reset, isNew }: LiveBannerProps) {
   const { timeZone } = useSettings().settings
   const { applied, waitingFor, problem } = reset
   if (problem !== null)
     return (
-      <Strip tone="bad" title={problem.title}>
+      <Banner tone="bad" title={problem.title}>
         {problem.text}
-      </Strip>
+      </Banner>
     )
   if (applied !== null) {
     const { appliedAtMs, partitions } = applied.result
     const time = formatTimeOfDay(appliedAtMs, timeZone).slice(0, 8)
     const failedCount = partitions.filter(({ error }) => error !== null).length
     return (
-      <Strip
+      <Banner
         tone={failedCount === 0 ? 'good' : 'notice'}
         title={
           failedCount === 0
@@ -41,48 +41,48 @@ export function LiveStrip({ members, reset, isNew }: LiveStripProps) {
         {members.length === 0
           ? 'Undo works until a consumer connects'
           : 'A consumer is connected, so Kafka refuses to undo'}
-      </Strip>
+      </Banner>
     )
   }
   if (waitingFor !== null)
     return (
-      <Strip
+      <Banner
         tone="notice"
         title={`Waiting for ${plural(Math.max(waitingFor, members.length), 'member')}:`}
         aside={hostsText(members)}
       >
         the plan is applied when the last member leaves
-      </Strip>
+      </Banner>
     )
   if (members.length > 0)
     return (
-      <Strip
+      <Banner
         tone="notice"
         title={`${plural(members.length, 'member')} ${members.length === 1 ? 'is' : 'are'} connected:`}
         aside={hostsText(members)}
       >
         Kafka refuses changes until the group is empty
-      </Strip>
+      </Banner>
     )
   return isNew ? (
-    <Strip tone="good" title="The group has no offsets yet:">
+    <Banner tone="good" title="The group has no offsets yet:">
       Apply creates them
-    </Strip>
+    </Banner>
   ) : (
-    <Strip tone="good" title="The group is empty:">
+    <Banner tone="good" title="The group is empty:">
       Kafka accepts changes
-    </Strip>
+    </Banner>
   )
 }
 
-interface StripProps {
+interface BannerProps {
   readonly tone: 'good' | 'notice' | 'bad'
   readonly title: string
   readonly aside?: string
   readonly children: ReactNode
 }
 
-function Strip({ tone, title, aside, children }: StripProps) {
+function Banner({ tone, title, aside, children }: BannerProps) {
   const Icon = tone === 'good' ? Check : tone === 'notice' ? Users : TriangleAlert
   return (
     <p className={cx('reset-strip', `reset-strip--${tone}`)} role="status">

@@ -10,7 +10,7 @@ const GROUPS_PER_REQUEST = 500
 export const MAX_SAMPLED_GROUPS = 20_000
 export const MAX_SAMPLED_PARTITIONS = 100_000
 
-const SWEEP_TIMEOUT_MS = 30_000
+const SNAPSHOT_TIMEOUT_MS = 30_000
 
 export interface SampledMember {
   readonly clientId: string
@@ -33,7 +33,7 @@ export interface GroupSample {
 }
 
 /** The state of a cluster at one time. Groups and partitions that could not be read are omitted. */
-export interface Sweep {
+export interface OffsetsSnapshot {
   readonly timeMs: number
   /** Keyed by `partitionKey`. */
   readonly endOffsets: ReadonlyMap<string, number>
@@ -41,11 +41,11 @@ export interface Sweep {
 }
 
 /** @throws KafkaError, NetworkError when the cluster does not respond. */
-export async function readSweep(
+export async function readSnapshot(
   client: KafkaClient,
   { nowMs, signal }: { readonly nowMs: () => number; readonly signal: AbortSignal },
-): Promise<Sweep> {
-  const options = { signal, timeoutMs: SWEEP_TIMEOUT_MS }
+): Promise<OffsetsSnapshot> {
+  const options = { signal, timeoutMs: SNAPSHOT_TIMEOUT_MS }
   const [metadata, listing] = await Promise.all([
     client.metadata({ fresh: true, signal }),
     client.admin.listGroups(options),
