@@ -19,6 +19,7 @@ const BATCH_RECORDS = 5_000
 const GROUPS = 1_000
 /** Short measurements are repeated this many times, and report the median. */
 const ROUNDS = 5
+const LOAD_ROUNDS = 11
 const PYTHON_TIMEOUT_MS = 120_000
 
 const Times = z.object({ ms: z.number(), cpuMs: z.number() })
@@ -51,6 +52,10 @@ async function measure(task: () => Promise<unknown>) {
 async function medianOf(task: () => Promise<Times>, rounds = ROUNDS): Promise<Times> {
   const runs: Times[] = []
   while (runs.length < rounds) runs.push(await task())
+  return medianTimes(runs)
+}
+
+function medianTimes(runs: readonly Times[]): Times {
   return { ms: median(runs.map(({ ms }) => ms)), cpuMs: median(runs.map(({ cpuMs }) => cpuMs)) }
 }
 
@@ -100,19 +105,23 @@ async function load(app: SqlFixture, bootstrap: string): Promise<Metric[]> {
     fs.appendFileSync(file, `${values.join('\n')}\n`)
     await app.produce('orders', values)
   }
-  const duckDbBaseline = await medianOf(async () => {
+  const loadFile = async () => {
     const instance = await DuckDBInstance.create()
     const connection = await instance.connect()
     const times = await measure(() => connection.run(`CREATE TABLE orders AS FROM read_json('${file}')`))
     connection.closeSync()
     instance.closeSync()
     return times
-  })
+  }
   const query = 'SELECT customer, sum(id) FROM orders GROUP BY 1'
+  // The runs alternate, so that a change in the speed of the machine affects both.
+  const fileRuns: Times[] = []
   const loaded = await medianOf(async () => {
+    fileRuns.push(await loadFile())
     await app.services.sql.deleteSnapshots({}, CALL)
     return measure(() => app.run(query))
-  })
+  }, LOAD_ROUNDS)
+  const duckDbBaseline = medianTimes(fileRuns)
   const cached = await medianOf(() => measure(() => app.run(query, { scope: 'snapshot' })))
   return [
     { metric: 'load of 1 KiB JSON', unit: 'records/s', value: (WIDE_RECORDS * 1_000) / loaded.ms },

@@ -19,6 +19,8 @@ const MIN_PART_FRACTION = 1 / 8
 /** Target size of a Parquet row group. Each DuckDB thread buffers one row group in memory. */
 const ROW_GROUP_BYTES = 16 * MIB
 const MAX_ROW_GROUP_ROWS = 122_880
+/** DuckDB converts a small part on one thread, which is slower than reading it from Kafka. */
+const PARALLEL_CONVERSIONS = 2
 
 interface Part {
   readonly file: string
@@ -43,7 +45,10 @@ export class ParquetWriter {
   readonly #closing = new AbortController()
   readonly #parts: Part[] = []
   #current: Part | null = null
-  #converting: Promise<unknown> = Promise.resolve()
+  /** The most recently queued conversions. A new conversion starts when the oldest of them has ended. */
+  readonly #conversions: Promise<unknown>[] = Array.from({ length: PARALLEL_CONVERSIONS }, () =>
+    Promise.resolve(),
+  )
   #sizeBytes = 0
 
   constructor(options: WriterOptions) {
@@ -60,14 +65,13 @@ export class ParquetWriter {
     part.lineCount += lineCount
     part.maxLineBytes = Math.max(part.maxLineBytes, bytes.length)
     if (part.sizeBytes < Math.max(MIN_PART_BYTES, this.#sizeBytes * MIN_PART_FRACTION)) return
-    this.#current = null
-    // `finish` repeats a failed conversion, and reports its error.
-    this.#converting = this.#converting.then(() => this.#convert(part)).catch(() => {})
+    this.#queueConversion(part)
   }
 
   /** Returns the Parquet files in the order of their lines. */
   async finish(): Promise<string[]> {
-    await this.#converting
+    if (this.#current !== null) this.#queueConversion(this.#current)
+    await Promise.all(this.#conversions)
     for (const part of this.#parts) {
       await this.#convert(part)
       fs.rmSync(part.file)
@@ -78,7 +82,14 @@ export class ParquetWriter {
   /** Stops the conversions. Call it before the session closes. */
   async close(): Promise<void> {
     this.#closing.abort()
-    await this.#converting
+    await Promise.all(this.#conversions)
+  }
+
+  #queueConversion(part: Part): void {
+    this.#current = null
+    const oldest = this.#conversions.shift() ?? Promise.resolve()
+    // `finish` retries a failed conversion, and reports its error.
+    this.#conversions.push(oldest.then(() => this.#convert(part)).catch(() => {}))
   }
 
   #startPart(): Part {
