@@ -61,7 +61,7 @@ if (chromium.path === null) {
     `--outputFile=${report('components')}`,
   ])
   counts = addCounts(counts, readVitestReport(report('components')))
-  await endToEnd('chromium', { LOUPE_CHROMIUM: chromium.path })
+  await endToEnd('chromium', { LOUPE_CHROMIUM: chromium.path, LOUPE_KCAT: kcat.path ?? '' })
 }
 
 const electron = findElectronRuntime()
