@@ -95,7 +95,7 @@ async function prepareToolchain(name: ToolchainName): Promise<{ reason: string; 
 
 /** @param problem why the program cannot run although its toolchain is installed. This counts as a failure. */
 async function runForEachBrokerCount(program: Program, problem: string | null): Promise<void> {
-  for (const brokers of brokerCounts) {
+  for (const brokers of brokerCountsFor(program)) {
     if (interruption.signal.aborted) return
     const title = `${program.name}, ${brokers === 1 ? '1 broker' : `${brokers} brokers`}`
     const { failure, durationMs, outputPath } =
@@ -115,11 +115,15 @@ async function runForEachBrokerCount(program: Program, problem: string | null): 
   }
 }
 
+function brokerCountsFor({ isSingleBroker = false }: Program): readonly BrokerCount[] {
+  return brokerCounts.filter((brokers) => brokers === 1 || !isSingleBroker)
+}
+
 function skip(name: string, skippedPrograms: readonly Program[], reason: string): void {
   process.stdout.write(`SKIPPED ${name}: ${reason}\n`)
   for (const program of skippedPrograms) {
     counts.skipped += 1
-    for (const brokers of brokerCounts) record(program, brokers, markAsEarlierResult)
+    for (const brokers of brokerCountsFor(program)) record(program, brokers, markAsEarlierResult)
   }
 }
 

@@ -25,6 +25,8 @@ export interface Program {
   readonly checks: string
   /** Maximum time for one run. Default: 60 s. */
   readonly limitMs?: number
+  /** True if the program starts its own one-broker cluster. It then does not run again for three brokers. */
+  readonly isSingleBroker?: boolean
   /** Broker configs that the program needs. */
   readonly configs?: Readonly<Record<string, string>>
   /** Returns the reason why the program cannot run on this machine, or null. */

@@ -31,8 +31,9 @@ export const securedKafkaPrograms: readonly Program[] = [
     toolchain: 'java',
     package: 'kafka',
     limitMs: 600_000,
+    isSingleBroker: true,
     checks:
-      'with one broker: allowed and denied requests have the same responses in Loupe and Apache Kafka, except the listed differences',
+      'allowed and denied requests have the same responses in Loupe and Apache Kafka, except the listed differences',
     run: withClusters(async (_, { loupe, kafka }) => {
       const listeners = { plaintextBootstrap: loupe.listeners['OPEN'] ?? '', sasl: loupe.bootstrap }
       const differences = await compareAccess(
@@ -49,7 +50,8 @@ export const securedKafkaPrograms: readonly Program[] = [
     toolchain: 'java',
     package: 'kafka',
     limitMs: 400_000,
-    checks: 'with one broker: Loupe and Apache Kafka throttle clients that reconnect in the same way',
+    isSingleBroker: true,
+    checks: 'Loupe and Apache Kafka throttle clients that reconnect in the same way',
     run: withClusters(async (_, { loupe, kafka }) => {
       await checkThrottling('Apache Kafka', kafka.plaintextBootstrap)
       await checkThrottling('Loupe', loupe.listeners['OPEN'] ?? '')
@@ -60,8 +62,9 @@ export const securedKafkaPrograms: readonly Program[] = [
     toolchain: 'java',
     package: 'kafka',
     limitMs: 900_000,
+    isSingleBroker: true,
     checks:
-      'one broker: the app reads records with mutual TLS, PLAIN, SCRAM and OAUTHBEARER, and reports invalid settings',
+      'the app reads records with mutual TLS, PLAIN, SCRAM and OAUTHBEARER, and reports invalid settings',
     missingReason: () => findChromium().reason ?? null,
     run: withClusters(testConnections),
   },
