@@ -8,6 +8,7 @@ import path from 'node:path'
 import {
   DataDirectoryError,
   internalAccessTo,
+  type LocalCluster,
   NodeStartError,
   openLocalCluster,
   type RunningRegistry,
@@ -18,7 +19,7 @@ import {
 import { describeError } from '#broker/base/logger'
 import type { HttpServer } from '#broker/http/http-server'
 import { startDemo } from '../resources/demo/demo.ts'
-import { CLUSTER_HELP, parseClusterFlags, quorumAdvice } from './cluster-flags.ts'
+import { CLUSTER_HELP, type ClusterSettings, parseClusterFlags, quorumAdvice } from './cluster-flags.ts'
 import { openControlPort } from './control-port.ts'
 import { onStopRequest } from './lifetime.ts'
 import { USAGE_EXIT_CODE, UsageError, usageLine } from './options.ts'
@@ -35,36 +36,11 @@ async function main(): Promise<void> {
   const { dataDir } = settings
   const release = dataDir === null ? () => {} : claimDataDirectory(dataDir)
   const writeAddress = dataDir === null ? null : localAddressWriter(dataDir)
-  const cluster = openLocalCluster({
-    brokers: settings.brokers,
-    controllers: settings.controllers,
-    combined: settings.combined,
-    port: settings.port,
-    isPortStrict: true,
-    dataDir:
-      dataDir === null
-        ? fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-cluster-'))
-        : clusterDirectoryIn(dataDir),
-    ephemeral: dataDir === null,
-    profile: settings.profile,
-    isolation: settings.isolation,
-    logDirs: settings.logDirs,
-    racks: settings.racks,
-    otlp: settings.otlp,
-    release: settings.release,
-    security: settings.security,
-    listeners: settings.listeners,
-    configs: settings.configs,
-  })
+  const cluster = openCluster(settings)
   const advice = quorumAdvice(cluster.options.controllerCount)
   if (advice !== null) process.stderr.write(`loupe: ${advice}\n`)
-  if (settings.verbose) {
-    cluster.onLog(({ record: { timeMs, level, source, message, fields } }) => {
-      const time = new Date(timeMs).toISOString()
-      process.stderr.write(`${time} ${level} ${source}: ${message} ${JSON.stringify(fields)}\n`)
-    })
-  }
-  let stopDemo: () => Promise<void> = async () => {}
+  if (settings.verbose) printLogs(cluster)
+  let demo: ReturnType<typeof startDemo> | null = null
   let control: HttpServer | null = null
   let registry: RunningRegistry | null = null
   let isStopping = false
@@ -73,7 +49,7 @@ async function main(): Promise<void> {
     isStopping = true
     writeAddress?.(null)
     await control?.close()
-    await stopDemo()
+    await demo?.stop()
     await registry?.stop()
     await cluster.dispose()
     release()
@@ -99,6 +75,55 @@ async function main(): Promise<void> {
       return stop(1)
     }
   }
+  if (settings.hasRegistry) registry = await startRegistry({ ...registrySettingsOf(cluster), port: null })
+  writeAddress?.({
+    bootstrapServers: cluster.bootstrapServers,
+    schemaRegistry: registry?.url ?? null,
+    propertiesFile: cluster.options.client?.propertiesFile,
+  })
+  process.stdout.write(`${JSON.stringify(describeCluster(cluster, registry, control))}\n`)
+  if (settings.demo) demo = startClusterDemo(cluster, registry)
+}
+
+function openCluster(settings: ClusterSettings): LocalCluster {
+  const { dataDir } = settings
+  return openLocalCluster({
+    brokers: settings.brokers,
+    controllers: settings.controllers,
+    combined: settings.combined,
+    port: settings.port,
+    isPortStrict: true,
+    dataDir:
+      dataDir === null
+        ? fs.mkdtempSync(path.join(os.tmpdir(), 'loupe-cluster-'))
+        : clusterDirectoryIn(dataDir),
+    ephemeral: dataDir === null,
+    profile: settings.profile,
+    isolation: settings.isolation,
+    logDirs: settings.logDirs,
+    racks: settings.racks,
+    otlp: settings.otlp,
+    release: settings.release,
+    security: settings.security,
+    listeners: settings.listeners,
+    configs: settings.configs,
+  })
+}
+
+function printLogs(cluster: LocalCluster): void {
+  cluster.onLog(({ record: { timeMs, level, source, message, fields } }) => {
+    const time = new Date(timeMs).toISOString()
+    process.stderr.write(`${time} ${level} ${source}: ${message} ${JSON.stringify(fields)}\n`)
+  })
+}
+
+/** Returns the content of the JSON line that the command prints when the cluster is ready. */
+function describeCluster(
+  cluster: LocalCluster,
+  registry: RunningRegistry | null,
+  control: HttpServer | null,
+) {
+  const { client } = cluster.options
   const { bootstrapServers: bootstrap, clusterId, readyMs } = cluster
   const brokers = cluster.brokers.map(({ nodeId, port, pid, metricsUrl }) => ({
     id: nodeId,
@@ -108,14 +133,6 @@ async function main(): Promise<void> {
     dataDir: cluster.directory.nodeDirectory(nodeId),
     metrics: metricsUrl,
   }))
-  const access = internalAccessTo(cluster)
-  if (settings.hasRegistry) registry = await startRegistry({ ...registrySettingsOf(cluster), port: null })
-  const { client } = cluster.options
-  writeAddress?.({
-    bootstrapServers: bootstrap,
-    schemaRegistry: registry?.url ?? null,
-    propertiesFile: client?.propertiesFile,
-  })
   const services = {
     controllers: cluster.controllers.map(({ nodeId, metricsUrl }) => ({ id: nodeId, metrics: metricsUrl })),
     ...(client === null
@@ -124,16 +141,17 @@ async function main(): Promise<void> {
     ...(registry === null ? {} : { schemaRegistry: registry.url }),
     ...(control === null ? {} : { controlPort: control.port }),
   }
-  process.stdout.write(`${JSON.stringify({ bootstrap, clusterId, readyMs, brokers, ...services })}\n`)
-  if (settings.demo) {
-    const demo = startDemo({
-      bootstrap: access.bootstrapServers.join(','),
-      runtime: runtimeWith(access.credentials),
-      schemaRegistry: registry?.endpoint ?? null,
-      onError: (message) => process.stderr.write(`loupe: demo: ${message}\n`),
-    })
-    stopDemo = () => demo.stop()
-  }
+  return { bootstrap, clusterId, readyMs, brokers, ...services }
+}
+
+function startClusterDemo(cluster: LocalCluster, registry: RunningRegistry | null) {
+  const access = internalAccessTo(cluster)
+  return startDemo({
+    bootstrap: access.bootstrapServers.join(','),
+    runtime: runtimeWith(access.credentials),
+    schemaRegistry: registry?.endpoint ?? null,
+    onError: (message) => process.stderr.write(`loupe: demo: ${message}\n`),
+  })
 }
 
 main().catch((error: unknown) => {

@@ -3,6 +3,7 @@
 import fs from 'node:fs'
 import path from 'node:path'
 import { type PortMove, registrySettingsOf, runtimeWith, startRegistry, systemRuntime } from '#broker'
+import type { Clock } from '#broker/base/clock'
 import { DisposableStack } from '#broker/base/disposable'
 import { describeError, type Logger } from '#broker/base/logger'
 import type { AppServices } from '#contract'
@@ -82,10 +83,56 @@ export interface App {
   dispose(): Promise<void>
 }
 
-export async function createApp({ platform, logger, ...options }: AppOptions): Promise<App> {
+/** The arguments that all setup steps share. */
+interface AppContext extends AppOptions {
+  readonly clock: Clock
+  /** Each step adds the resources that it opens. They are closed in reverse order when the app stops. */
+  readonly resources: DisposableStack
+}
+
+type Stores = Awaited<ReturnType<typeof openStores>>
+
+/** The parts of the app that most services depend on. */
+interface Core extends Stores {
+  readonly host: ClusterHost
+  readonly connections: Connections
+  readonly jobs: Jobs
+  readonly reader: ReaderThread
+}
+
+export async function createApp(options: AppOptions): Promise<App> {
+  const { logger } = options
   const resources = new DisposableStack()
-  const runtime = systemRuntime
-  const { clock } = runtime
+  const context = { ...options, clock: systemRuntime.clock, resources }
+  const stores = await openStores(context)
+  const host = createClusterHost(context, stores)
+  const connections = createConnections(context, stores, host)
+  const jobs = new Jobs({ clock: context.clock, recordActivity: (entry) => stores.activity.record(entry) })
+  resources.defer(() => jobs.dispose())
+  const reader = new ReaderThread(logger.child('reader'))
+  resources.defer(() => reader.dispose())
+  const { services, sql } = createServices(context, { ...stores, host, connections, jobs, reader })
+  const app: App = {
+    services,
+    runTerminalQuery: (query, queryContext) =>
+      runTerminalQuery(query, { ...queryContext, sql, connections: connections.service }),
+    serveTerminal: () => serveTerminal(context, host, app.runTerminalQuery),
+    startLocalCluster: async () => {
+      if (stores.settings.value.startsLocalCluster) {
+        await host
+          .start()
+          .catch((error: unknown) =>
+            logger.error('the local cluster did not start', { error: describeError(error) }),
+          )
+      }
+      reader.prepare()
+    },
+    dispose: () => resources.dispose(),
+  }
+  return app
+}
+
+async function openStores({ platform, logger, clock, resources }: AppContext) {
   const settings = new SettingsStore(platform.dataDirectory, logger.child('settings'))
   const profiles = new ProfileStore(platform.dataDirectory, logger.child('connections'))
   const secrets = new SecretStore({
@@ -104,18 +151,23 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
   resources.defer(() => database.close())
   const activity = new Activity({ database, clock, logger: logger.child('activity') })
   resources.defer(() => activity.close())
-  const host = new ClusterHost({
+  return { settings, profiles, secrets, workspace, database, activity }
+}
+
+function createClusterHost(context: AppContext, { settings, secrets }: Stores): ClusterHost {
+  const { platform, logger, clock, resources } = context
+  const host: ClusterHost = new ClusterHost({
     clock,
     logger: logger.child('local-cluster'),
     dataDirectory: clusterDirectoryIn(platform.dataDirectory),
     isEphemeral: false,
     port: LOCAL_CLUSTER_PORT,
-    onPortsMoved: (move) => options.printNotice(portsMovedLine(move)),
-    brokerCount: () => options.brokerCount ?? settings.value.localBrokerCount,
+    onPortsMoved: (move) => context.printNotice(portsMovedLine(move)),
+    brokerCount: () => context.brokerCount ?? settings.value.localBrokerCount,
     isSecured: settings.value.isLocalClusterSecured,
     passwordStore: secrets.clusterPasswords,
     onSecured: (isLocalClusterSecured) => void settings.update({ isLocalClusterSecured }),
-    isDemoEnabled: options.isDemoAllowed && settings.value.demoData,
+    isDemoEnabled: context.isDemoAllowed && settings.value.demoData,
     startRegistry: (cluster) => startRegistry({ ...registrySettingsOf(cluster), port: null }),
     startDemo: ({ bootstrapServers, credentials }) =>
       startDemo({
@@ -126,31 +178,37 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
       }),
   })
   resources.defer(() => host.dispose())
-  const masking = () => (settings.value.isMasking ? settings.value.maskingRules : undefined)
+  return host
+}
+
+function createConnections(
+  { logger, resources }: AppContext,
+  stores: Stores,
+  host: ClusterHost,
+): Connections {
+  const { settings, profiles, secrets, activity } = stores
   const connections = new Connections({
     profiles,
     secrets,
-    runtime,
+    runtime: systemRuntime,
     logger: logger.child('client'),
     localBootstrapServers: () => host.bootstrapServers,
     localAccess: () => host.adminAccess,
-    masking,
+    masking: () => activeMaskingRules(settings),
     localSchemaRegistry: () => host.registryEndpoint,
     localSecurityFolder: () => host.securityFolder,
     recordActivity: (entry) => activity.record(entry),
   })
   resources.defer(() => connections.dispose())
   host.onChange(() => connections.localClusterChanged())
-  const jobs = new Jobs({ clock, recordActivity: (entry) => activity.record(entry) })
-  resources.defer(() => jobs.dispose())
-  const reader = new ReaderThread(logger.child('reader'))
-  resources.defer(() => reader.dispose())
-  const schemas = new ServiceThread({
-    entry: 'schema-reader',
-    contract: schemasContract,
-    logger: logger.child('schemas'),
-  })
-  resources.defer(() => schemas.dispose())
+  return connections
+}
+
+/** Creates the background tasks that observe clusters: broker state, rolling restarts, metrics and offset history. */
+function createMonitors(
+  { platform, logger, clock, resources }: AppContext,
+  { database, host, connections }: Core,
+) {
   const eventStore = new EventStore({ database, logger: logger.child('events') })
   resources.defer(() => eventStore.close())
   const watches = new ClusterWatches({
@@ -185,86 +243,94 @@ export async function createApp({ platform, logger, ...options }: AppOptions): P
     client: (connectionId) => connections.client(connectionId),
   })
   resources.defer(() => sampler.dispose())
+  return { watches, rollingRestarts, collector, historyStore, sampler }
+}
+
+function createServices(context: AppContext, core: Core): { services: AppServices; sql: SqlService } {
+  const { platform, logger, clock, resources } = context
+  const { settings, workspace, database, activity, host, connections, jobs, reader } = core
+  const schemas = new ServiceThread({
+    entry: 'schema-reader',
+    contract: schemasContract,
+    logger: logger.child('schemas'),
+  })
+  resources.defer(() => schemas.dispose())
+  const { watches, rollingRestarts, collector, historyStore, sampler } = createMonitors(context, core)
   const messages = createMessagesService(connections, { records: reader.records, clock, jobs })
   const sql = new SqlService({
-    ...options.sql,
+    ...context.sql,
     workspace,
-    masking,
+    masking: () => activeMaskingRules(settings),
     dataDirectory: platform.dataDirectory,
     access: connections,
-    services: () => app.services,
+    services: () => services,
     jobs,
     clock,
     logger: logger.child('sql'),
   })
   resources.defer(() => sql.dispose())
-  const app: App = {
-    services: {
-      connections: connections.service,
-      localCluster: createLocalClusterService(host, rollingRestarts),
-      brokers: createBrokersService(connections, watches),
-      topics: createTopicsService(connections, clock),
-      messages,
-      producing: new ProducingService(connections, { clock, startJob: (spec) => jobs.start(spec) }),
-      groups: createGroupsService(connections, clock),
-      offsets: createOffsetsService(connections, {
-        clock,
-        scan: messages.scan,
-        jobs,
-        snapshots: new Snapshots({ database, clock, logger: logger.child('offsets') }),
-      }),
-      history: createHistoryService({
-        store: historyStore,
-        clock,
-        latestSnapshot: (id) => sampler.latestSnapshot(id),
-      }),
-      metrics: createMetricsService(collector, activity.service),
-      transactions: createTransactionsService(connections, clock),
-      acls: createAclsService(connections),
-      quotas: createQuotasService(connections),
-      users: createUsersService(connections),
-      schemas: createSchemasService(connections, schemas),
-      changes: createChangesService(connections, {
-        plans: new StagedChangesStore(platform.dataDirectory, logger.child('changes')),
-        nameOf: (connectionId) => connections.nameOf(connectionId),
-        clock,
-      }),
-      sql: sql.service,
-      jobs: jobs.service,
-      activity: activity.service,
-      settings: createSettingsService(settings),
-      system: createSystemService({ platform, changelog: readChangelog() }),
-      workspace: createWorkspaceService(workspace),
-    },
-    runTerminalQuery: (query, context) =>
-      runTerminalQuery(query, { ...context, sql, connections: connections.service }),
-    serveTerminal: async () => {
-      try {
-        const { address: sqlPort, close } = await openSqlPort(app.runTerminalQuery, logger.child('sql'))
-        resources.defer(close)
-        const write = localAddressWriter(platform.dataDirectory)
-        const update = () =>
-          write({ bootstrapServers: host.bootstrapServers, schemaRegistry: host.schemaRegistry, sqlPort })
-        update()
-        resources.defer(() => write(null))
-        resources.defer(host.onChange(update))
-      } catch (error) {
-        logger.warn('the port for npm run sql did not open', { error: describeError(error) })
-      }
-    },
-    startLocalCluster: async () => {
-      if (settings.value.startsLocalCluster) {
-        await host
-          .start()
-          .catch((error: unknown) =>
-            logger.error('the local cluster did not start', { error: describeError(error) }),
-          )
-      }
-      reader.prepare()
-    },
-    dispose: () => resources.dispose(),
+  const services: AppServices = {
+    connections: connections.service,
+    localCluster: createLocalClusterService(host, rollingRestarts),
+    brokers: createBrokersService(connections, watches),
+    topics: createTopicsService(connections, clock),
+    messages,
+    producing: new ProducingService(connections, { clock, startJob: (spec) => jobs.start(spec) }),
+    groups: createGroupsService(connections, clock),
+    offsets: createOffsetsService(connections, {
+      clock,
+      scan: messages.scan,
+      jobs,
+      snapshots: new Snapshots({ database, clock, logger: logger.child('offsets') }),
+    }),
+    history: createHistoryService({
+      store: historyStore,
+      clock,
+      latestSnapshot: (id) => sampler.latestSnapshot(id),
+    }),
+    metrics: createMetricsService(collector, activity.service),
+    transactions: createTransactionsService(connections, clock),
+    acls: createAclsService(connections),
+    quotas: createQuotasService(connections),
+    users: createUsersService(connections),
+    schemas: createSchemasService(connections, schemas),
+    changes: createChangesService(connections, {
+      plans: new StagedChangesStore(platform.dataDirectory, logger.child('changes')),
+      nameOf: (connectionId) => connections.nameOf(connectionId),
+      clock,
+    }),
+    sql: sql.service,
+    jobs: jobs.service,
+    activity: activity.service,
+    settings: createSettingsService(settings),
+    system: createSystemService({ platform, changelog: readChangelog() }),
+    workspace: createWorkspaceService(workspace),
   }
-  return app
+  return { services, sql }
+}
+
+async function serveTerminal(
+  { platform, logger, resources }: AppContext,
+  host: ClusterHost,
+  runQuery: RunTerminalQuery,
+): Promise<void> {
+  try {
+    const { address: sqlPort, close } = await openSqlPort(runQuery, logger.child('sql'))
+    resources.defer(close)
+    const writeAddress = localAddressWriter(platform.dataDirectory)
+    const updateAddress = () =>
+      writeAddress({ bootstrapServers: host.bootstrapServers, schemaRegistry: host.schemaRegistry, sqlPort })
+    updateAddress()
+    resources.defer(() => writeAddress(null))
+    resources.defer(host.onChange(updateAddress))
+  } catch (error) {
+    logger.warn('the port for npm run sql did not open', { error: describeError(error) })
+  }
+}
+
+/** Returns undefined if masking is turned off. */
+function activeMaskingRules({ value }: SettingsStore) {
+  return value.isMasking ? value.maskingRules : undefined
 }
 
 function portsMovedLine({ from, to }: PortMove): string {

@@ -134,136 +134,31 @@ class BrokerNode implements RunningNode {
     })
     this.#resources.defer(() => this.#logs.close())
     this.#logs.start()
-    this.#replicas = new ReplicaManager({
-      brokerId: options.nodeId,
-      logs: this.#logs,
-      logger: logger.child('replicas'),
-      runtime,
-      image,
-      topicSettings: (topic) => this.#configs.topic(topic),
-      settings: () => this.#configs.broker,
-      brokerEpoch: () => this.#lifecycle?.brokerEpoch ?? -1,
-      alterPartition: (request) => this.#controllerChannel.send(alterPartition, request),
-      assignReplicas: (request) => this.#controllerChannel.send(assignReplicasToDirs, request),
-      onFatal: options.onFatal,
-    })
+    this.#replicas = this.#createReplicaManager()
     this.#logs.onFailed((failedDirectory) => this.#onDirectoryFailed(failedDirectory))
-    this.#resources.defer(() => this.#replicas.stop())
-    const channelsFor = (purpose: string) =>
-      new BrokerChannels({
-        runtime,
-        clientId: `broker-${options.nodeId}-${purpose}`,
-        addressOf: (brokerId) => image.brokers.get(brokerId)?.endpoints[0] ?? null,
-      })
     this.#autoTopics = new AutoTopics(
       this.#controllerChannel,
       () => this.#brokerConfigs,
       logger.child('topics'),
     )
-    const shareChannels = channelsFor('share')
-    this.#shareGroups = createShareGroups({
-      brokerId: options.nodeId,
-      runtime,
-      logger: logger.child('share'),
-      image,
-      configs: this.#configs,
-      replicas: this.#replicas,
-      channels: shareChannels,
-      requestTopics: (topics) => this.#autoTopics.request(topics),
-      onFatal: options.onFatal,
-    })
-    this.#resources.defer(() => {
-      this.#shareGroups.stop()
-      shareChannels.close()
-    })
-    for (const listener of this.#shareGroups.listeners) this.#replicas.addListener(listener)
-    this.#groups = new GroupCoordinator({
-      runtime,
-      replicas: this.#replicas,
-      image,
-      settings: () => this.#configs.broker.groups,
-      groupSettings: (groupId) => this.#configs.group(groupId),
-      shareStates: this.#shareGroups.service.store,
-      logger: logger.child('groups'),
-    })
-    this.#resources.defer(() => this.#groups.stop())
-    this.#replicas.addListener(this.#groups)
-    const markerChannels = channelsFor('markers')
-    const verifyChannels = channelsFor('verify')
+    this.#shareGroups = this.#createShareGroups()
+    this.#groups = this.#createGroupCoordinator()
     this.#producerIds = new ProducerIds(this.#controllerChannel, () => ({
       brokerId: options.nodeId,
       brokerEpoch: this.#lifecycle?.brokerEpoch ?? -1,
     }))
-    this.#transactionVerifier = new TransactionVerifier({
-      clock: runtime.clock,
-      channels: verifyChannels,
-      coordinatorOf: (transactionalId) => coordinatorOf(image, transactionalId),
-      settings: () => this.#configs.broker.transactions,
-      onFatal: options.onFatal,
-    })
-    this.#transactions = new TransactionCoordinator({
-      runtime,
-      replicas: this.#replicas,
-      markers: new TransactionMarkers({
-        clock: runtime.clock,
-        logger: logger.child('transactions'),
-        image,
-        channels: markerChannels,
-        onFatal: options.onFatal,
-      }),
-      logger: logger.child('transactions'),
-      partitionOf: (transactionalId) => partitionForKey(image, TRANSACTIONS_TOPIC, transactionalId),
-      settings: () => this.#configs.broker.transactions,
-      nextProducerId: () => this.#producerIds.next(),
-      transactionVersion: () => featureLevel(image, 'transaction.version'),
-      onFatal: options.onFatal,
-    })
-    this.#resources.defer(() => {
-      this.#transactions.stop()
-      markerChannels.close()
-      verifyChannels.close()
-    })
-    this.#replicas.addListener(this.#transactions)
+    this.#transactionVerifier = this.#createTransactionVerifier()
+    this.#transactions = this.#createTransactionCoordinator()
     this.#quotas = new ClientQuotas(
       runtime.clock,
       () => this.#brokerConfigs.quotaWindow,
       options.security?.internal.username,
     )
-    const bootstrapServers = () =>
-      [...image.brokers.values()].flatMap(({ endpoints: [endpoint] }) =>
-        endpoint === undefined ? [] : [`${endpoint.host}:${endpoint.port}`],
-      )
+    const bootstrapServers = () => bootstrapServersOf(image)
     this.#schemas = new RegisteredSchemas({ runtime, logger: logger.child('schemas'), bootstrapServers })
-    const audit = new AuditLog({ runtime, logger: logger.child('audit'), bootstrapServers })
-    this.#resources.defer(() => audit.stop())
     this.#resources.defer(() => this.#schemas.stop())
-    const settings = securitySettingsFrom(this.#configs.sources)
-    this.#accessControl = createAccessControl(
-      { settings, logger: logger.child('access') },
-      options.security,
-      audit.add,
-    )
-    const services = this.#createServices()
-    if (options.mbeans !== undefined)
-      registerBrokerMBeans(options.mbeans, services, {
-        follower: this.#metadataFollower,
-        state: () => this.#state,
-      })
-    this.#listeners = new BrokerListeners({
-      runtime,
-      logger,
-      host: options.host,
-      port: options.port,
-      security: options.security,
-      access: this.#accessControl,
-      settings,
-      configs: () => this.#brokerConfigs,
-      services,
-      mbeans: options.mbeans,
-      release: options.release,
-      ready: this.#ready.promise,
-      onFatal: options.onFatal,
-    })
+    this.#accessControl = this.#createAccessControl()
+    this.#listeners = this.#createListeners()
   }
 
   get port(): number {
@@ -396,6 +291,135 @@ class BrokerNode implements RunningNode {
     })
   }
 
+  #createReplicaManager(): ReplicaManager {
+    const replicas = new ReplicaManager({
+      brokerId: this.#options.nodeId,
+      logs: this.#logs,
+      logger: this.#logger.child('replicas'),
+      runtime: this.#runtime,
+      image: this.#metadataFollower.image,
+      topicSettings: (topic) => this.#configs.topic(topic),
+      settings: () => this.#configs.broker,
+      brokerEpoch: () => this.#lifecycle?.brokerEpoch ?? -1,
+      alterPartition: (request) => this.#controllerChannel.send(alterPartition, request),
+      assignReplicas: (request) => this.#controllerChannel.send(assignReplicasToDirs, request),
+      onFatal: this.#options.onFatal,
+    })
+    this.#resources.defer(() => replicas.stop())
+    return replicas
+  }
+
+  /** Creates connections to the other brokers. They close when this broker stops. `purpose` is part of the client id. */
+  #createChannels(purpose: string): BrokerChannels {
+    const channels = new BrokerChannels({
+      runtime: this.#runtime,
+      clientId: `broker-${this.#options.nodeId}-${purpose}`,
+      addressOf: (brokerId) => this.#metadataFollower.image.brokers.get(brokerId)?.endpoints[0] ?? null,
+    })
+    this.#resources.defer(() => channels.close())
+    return channels
+  }
+
+  #createShareGroups(): ShareGroups {
+    const shareGroups = createShareGroups({
+      brokerId: this.#options.nodeId,
+      runtime: this.#runtime,
+      logger: this.#logger.child('share'),
+      image: this.#metadataFollower.image,
+      configs: this.#configs,
+      replicas: this.#replicas,
+      channels: this.#createChannels('share'),
+      requestTopics: (topics) => this.#autoTopics.request(topics),
+      onFatal: this.#options.onFatal,
+    })
+    this.#resources.defer(() => shareGroups.stop())
+    for (const listener of shareGroups.listeners) this.#replicas.addListener(listener)
+    return shareGroups
+  }
+
+  #createGroupCoordinator(): GroupCoordinator {
+    const coordinator = new GroupCoordinator({
+      runtime: this.#runtime,
+      replicas: this.#replicas,
+      image: this.#metadataFollower.image,
+      settings: () => this.#configs.broker.groups,
+      groupSettings: (groupId) => this.#configs.group(groupId),
+      shareStates: this.#shareGroups.service.store,
+      logger: this.#logger.child('groups'),
+    })
+    this.#resources.defer(() => coordinator.stop())
+    this.#replicas.addListener(coordinator)
+    return coordinator
+  }
+
+  #createTransactionVerifier(): TransactionVerifier {
+    return new TransactionVerifier({
+      clock: this.#runtime.clock,
+      channels: this.#createChannels('verify'),
+      coordinatorOf: (transactionalId) => coordinatorOf(this.#metadataFollower.image, transactionalId),
+      settings: () => this.#configs.broker.transactions,
+      onFatal: this.#options.onFatal,
+    })
+  }
+
+  #createTransactionCoordinator(): TransactionCoordinator {
+    const { image } = this.#metadataFollower
+    const { onFatal } = this.#options
+    const logger = this.#logger.child('transactions')
+    const channels = this.#createChannels('markers')
+    const coordinator = new TransactionCoordinator({
+      runtime: this.#runtime,
+      replicas: this.#replicas,
+      markers: new TransactionMarkers({ clock: this.#runtime.clock, logger, image, channels, onFatal }),
+      logger,
+      partitionOf: (transactionalId) => partitionForKey(image, TRANSACTIONS_TOPIC, transactionalId),
+      settings: () => this.#configs.broker.transactions,
+      nextProducerId: () => this.#producerIds.next(),
+      transactionVersion: () => featureLevel(image, 'transaction.version'),
+      onFatal,
+    })
+    this.#resources.defer(() => coordinator.stop())
+    this.#replicas.addListener(coordinator)
+    return coordinator
+  }
+
+  #createAccessControl(): AccessControl | null {
+    const auditLog = new AuditLog({
+      runtime: this.#runtime,
+      logger: this.#logger.child('audit'),
+      bootstrapServers: () => bootstrapServersOf(this.#metadataFollower.image),
+    })
+    this.#resources.defer(() => auditLog.stop())
+    const settings = securitySettingsFrom(this.#configs.sources)
+    return createAccessControl(
+      { settings, logger: this.#logger.child('access') },
+      this.#options.security,
+      auditLog.add,
+    )
+  }
+
+  #createListeners(): BrokerListeners {
+    const { host, port, security, mbeans, release, onFatal } = this.#options
+    const services = this.#createServices()
+    if (mbeans !== undefined)
+      registerBrokerMBeans(mbeans, services, { follower: this.#metadataFollower, state: () => this.#state })
+    return new BrokerListeners({
+      runtime: this.#runtime,
+      logger: this.#logger,
+      host,
+      port,
+      security,
+      access: this.#accessControl,
+      settings: securitySettingsFrom(this.#configs.sources),
+      configs: () => this.#brokerConfigs,
+      services,
+      mbeans,
+      release,
+      ready: this.#ready.promise,
+      onFatal,
+    })
+  }
+
   #createServices(): BrokerServices {
     return {
       brokerId: this.#options.nodeId,
@@ -453,6 +477,13 @@ function coordinatorOf(image: ClusterImage, transactionalId: string): number | n
   const partition = partitionForKey(image, TRANSACTIONS_TOPIC, transactionalId)
   const leaderId = image.topics.get(TRANSACTIONS_TOPIC)?.partitions[partition]?.leaderId
   return leaderId === undefined || leaderId === NO_LEADER ? null : leaderId
+}
+
+/** Returns `host:port` of the inter-broker listener of every registered broker. */
+function bootstrapServersOf({ brokers }: ClusterImage): string[] {
+  return [...brokers.values()].flatMap(({ endpoints: [endpoint] }) =>
+    endpoint === undefined ? [] : [`${endpoint.host}:${endpoint.port}`],
+  )
 }
 
 /** Returns the configs of all client metrics subscriptions. */

@@ -12,7 +12,7 @@ import type { QuorumLeadership } from '../cluster/control-messages.ts'
 import { CONTROLLER_LISTENER, usesSasl } from '../cluster/node-security.ts'
 import { validateTopicConfigs } from '../config/alter.ts'
 import { type BrokerConfigs, brokerConfigsFrom } from '../config/broker-settings.ts'
-import { securitySettingsFrom } from '../config/security-settings.ts'
+import { type BrokerSecuritySettings, securitySettingsFrom } from '../config/security-settings.ts'
 import { Controller } from '../controller/controller.ts'
 import { QuorumDriver } from '../controller/quorum-driver.ts'
 import { TcpQuorumPeers } from '../controller/quorum-peers.ts'
@@ -20,6 +20,7 @@ import type { ControllerServices } from '../handlers/controller/services.ts'
 import { controllerTable } from '../handlers/table.ts'
 import { LogManager } from '../log/log-manager.ts'
 import { DEFAULT_LOG_CONFIG } from '../log/log-types.ts'
+import type { PartitionLog } from '../log/partition-log.ts'
 import { METADATA_TOPIC, METADATA_TOPIC_ID } from '../metadata/metadata-batches.ts'
 import { BrokerChannels } from '../net/broker-channels.ts'
 import { Listener } from '../net/listener.ts'
@@ -55,67 +56,34 @@ export async function startControllerNode(
 ): Promise<RunningNode> {
   const resources = new DisposableStack()
   try {
-    return await open(runtime, options, { logger, resources })
+    return await openNode({
+      runtime: withCredentials(runtime, 'controller', options),
+      options,
+      logger,
+      resources,
+    })
   } catch (error) {
     await resources.dispose()
     throw error
   }
 }
 
-async function open(
-  baseRuntime: Runtime,
-  options: NodeOptions,
-  { logger, resources }: { readonly logger: Logger; readonly resources: DisposableStack },
-): Promise<RunningNode> {
-  const runtime = withCredentials(baseRuntime, 'controller', options)
+/** The arguments that all startup steps share. */
+interface StartContext {
+  readonly runtime: Runtime
+  readonly options: NodeOptions
+  readonly logger: Logger
+  /** Each step adds the resources that it opens. They are closed when the node stops or fails to start. */
+  readonly resources: DisposableStack
+}
+
+async function openNode(context: StartContext): Promise<RunningNode> {
+  const { runtime, options, logger, resources } = context
   const sources = { static: options.configs, dynamicDefault: new Map(), dynamic: new Map() }
   const configs = brokerConfigsFrom(sources)
-  const { security } = options
   const settings = securitySettingsFrom(sources)
-  claimLogDirectory(runtime, options)
-  const logs = LogManager.open({
-    directory: options.dataDirectory,
-    runtime,
-    logger: logger.child('log'),
-  })
-  resources.defer(() => logs.close())
-  logs.start()
-  const log = logs.open({
-    topic: METADATA_TOPIC,
-    partition: 0,
-    topicId: METADATA_TOPIC_ID,
-    config: METADATA_LOG_CONFIG,
-  })
-  const addressOf = (nodeId: number) => options.controllers.find((one) => one.nodeId === nodeId) ?? null
-  const channelsFor = (purpose: string) =>
-    new BrokerChannels({ runtime, clientId: `controller-${options.nodeId}-${purpose}`, addressOf })
-  const [channels, fetchChannels] = [channelsFor('votes'), channelsFor('fetches')]
-  resources.defer(() => {
-    channels.close()
-    fetchChannels.close()
-  })
-  const quorum = new QuorumDriver({
-    nodeId: options.nodeId,
-    voters: options.controllers.map(({ nodeId }) => nodeId),
-    log,
-    runtime,
-    peers: new TcpQuorumPeers({
-      nodeId: options.nodeId,
-      clusterId: options.clusterId,
-      channels,
-      fetchChannels,
-    }),
-    timers: {
-      electionTimeoutMs: configs.quorumElectionTimeoutMs,
-      fetchTimeoutMs: configs.quorumFetchTimeoutMs,
-    },
-    snapshots: {
-      maxBytesBetweenSnapshots: configs.maxMetadataBytesBetweenSnapshots,
-      maxIntervalMs: configs.maxMetadataSnapshotIntervalMs,
-    },
-    logger: logger.child('quorum'),
-    onFatal: options.onFatal,
-  })
+  const log = openMetadataLog(context)
+  const quorum = createQuorum(context, log, configs)
   const controller = new Controller(runtime, {
     settings: {
       nodeId: options.nodeId,
@@ -143,6 +111,94 @@ async function open(
         voter.nodeId === options.nodeId ? { ...voter, port: ownPort } : voter,
       ),
   })
+  const { listener, port } = await openListener(context, { services, configs, settings })
+  ownPort = port
+  controller.start()
+  resources.defer(() => quorum.stop())
+  return {
+    port,
+    listenerPorts: {},
+    stop: () => resources.dispose(),
+    recordsIn: () => 0,
+    metricsSnapshot: () => ({
+      diskBytes: log.sizeBytes,
+      partitionCount: 1,
+      leaderCount: 1,
+      connectionCount: listener.connectionCount,
+      bytesIn: listener.counters.bytesIn,
+      bytesOut: listener.counters.bytesOut,
+      recordsIn: 0,
+      leadership: controller.isActive ? leadershipOf(controller) : null,
+    }),
+  }
+}
+
+function openMetadataLog({ runtime, options, logger, resources }: StartContext): PartitionLog {
+  claimLogDirectory(runtime, options)
+  const logs = LogManager.open({
+    directory: options.dataDirectory,
+    runtime,
+    logger: logger.child('log'),
+  })
+  resources.defer(() => logs.close())
+  logs.start()
+  return logs.open({
+    topic: METADATA_TOPIC,
+    partition: 0,
+    topicId: METADATA_TOPIC_ID,
+    config: METADATA_LOG_CONFIG,
+  })
+}
+
+function createQuorum(
+  { runtime, options, logger, resources }: StartContext,
+  log: PartitionLog,
+  configs: BrokerConfigs,
+): QuorumDriver {
+  const addressOf = (nodeId: number) => options.controllers.find((voter) => voter.nodeId === nodeId) ?? null
+  const channelsFor = (purpose: string) =>
+    new BrokerChannels({ runtime, clientId: `controller-${options.nodeId}-${purpose}`, addressOf })
+  const [channels, fetchChannels] = [channelsFor('votes'), channelsFor('fetches')]
+  resources.defer(() => {
+    channels.close()
+    fetchChannels.close()
+  })
+  return new QuorumDriver({
+    nodeId: options.nodeId,
+    voters: options.controllers.map(({ nodeId }) => nodeId),
+    log,
+    runtime,
+    peers: new TcpQuorumPeers({
+      nodeId: options.nodeId,
+      clusterId: options.clusterId,
+      channels,
+      fetchChannels,
+    }),
+    timers: {
+      electionTimeoutMs: configs.quorumElectionTimeoutMs,
+      fetchTimeoutMs: configs.quorumFetchTimeoutMs,
+    },
+    snapshots: {
+      maxBytesBetweenSnapshots: configs.maxMetadataBytesBetweenSnapshots,
+      maxIntervalMs: configs.maxMetadataSnapshotIntervalMs,
+    },
+    logger: logger.child('quorum'),
+    onFatal: options.onFatal,
+  })
+}
+
+interface ListenerInputs {
+  readonly services: ControllerServices
+  readonly configs: BrokerConfigs
+  readonly settings: BrokerSecuritySettings
+}
+
+async function openListener(
+  { runtime, options, logger, resources }: StartContext,
+  { services, configs, settings }: ListenerInputs,
+): Promise<{ listener: Listener; port: number }> {
+  const { security } = options
+  const { controller } = services
   const listenerSettings = security?.controller ?? { name: CONTROLLER_LISTENER, protocol: 'PLAINTEXT' }
   const securityContext = {
     settings,
@@ -180,27 +236,9 @@ async function open(
     registerControllerMBeans(options.mbeans, controller, runtime.clock)
   }
   const port = await listener.open()
-  ownPort = port
   resources.defer(() => listener.close())
   resources.defer(watchCertificates(listener, listenerSettings, securityContext))
-  controller.start()
-  resources.defer(() => quorum.stop())
-  return {
-    port,
-    listenerPorts: {},
-    stop: () => resources.dispose(),
-    recordsIn: () => 0,
-    metricsSnapshot: () => ({
-      diskBytes: log.sizeBytes,
-      partitionCount: 1,
-      leaderCount: 1,
-      connectionCount: listener.connectionCount,
-      bytesIn: listener.counters.bytesIn,
-      bytesOut: listener.counters.bytesOut,
-      recordsIn: 0,
-      leadership: controller.isActive ? leadershipOf(controller) : null,
-    }),
-  }
+  return { listener, port }
 }
 
 function leadershipOf({ image, quorum }: Controller): QuorumLeadership {

@@ -34,62 +34,8 @@ export interface HistoryDependencies {
   readonly latestSnapshot: (connectionId: ConnectionId) => OffsetsSnapshot | null
 }
 
-export function createHistoryService({
-  store,
-  clock,
-  latestSnapshot,
-}: HistoryDependencies): AppServices['history'] {
-  const nowS = () => Math.round(clock.nowMs() / 1_000)
-
-  const bucketsOf = (range: TimeRange): BucketRange => {
-    const firstS = Math.floor(range.fromMs / 1_000)
-    const toS = Math.ceil(range.toMs / 1_000)
-    const minimum = firstS < nowS() - FULL_DETAIL_S ? MIN_SUMMARY_BUCKET_S : MIN_BUCKET_S
-    const bucketS = Math.max(minimum, Math.ceil((toS - firstS) / range.pointCount))
-    // The start is a multiple of the bucket width, so that points keep their values when the range moves.
-    return { fromS: Math.floor(firstS / bucketS) * bucketS, toS, bucketS }
-  }
-
-  /** One value for each bucket; null where no sample exists. */
-  const pointsOf = async (connectionId: ConnectionId, series: SeriesName, range: BucketRange) => {
-    const storedBuckets = await store.buckets(connectionId, series, range)
-    const byIndex = new Map(storedBuckets.map((bucket) => [bucket.index, bucket]))
-    const count = Math.ceil((range.toS - range.fromS) / range.bucketS)
-    return Array.from({ length: count }, (_, index): { timeMs: number; bucket: Bucket | null } => ({
-      timeMs: Math.min(range.toS, range.fromS + (index + 1) * range.bucketS) * 1_000,
-      bucket: byIndex.get(index) ?? null,
-    }))
-  }
-
-  const groupStatsOf = async (connectionId: ConnectionId, groups: readonly GroupSample[], timeMs: number) => {
-    const totals = groups.map(({ groupId }): SeriesName => ({ groupId, topic: '', partition: -1 }))
-    const lastS = Math.round(timeMs / 1_000)
-    const largestLagSeries = groups.map(partitionWithLargestLag)
-    const ages = await store.ages(connectionId, {
-      names: largestLagSeries.flatMap((partition) => partition ?? []),
-      sinceS: lastS - HOUR_S,
-    })
-    const rates = await store.rates(connectionId, { names: totals, sinceS: lastS - RATE_WINDOW_S })
-    return groups.map((group, index): GroupStats => {
-      const { consumed = null, produced = null } = rates.get(totals[index] ?? CLUSTER) ?? {}
-      const { lagRecords } = sumOfLags(group.partitions.map((partition) => partition.lagRecords))
-      return {
-        groupId: group.groupId,
-        memberCount: group.members.length,
-        topics: [...new Set(group.partitions.map(({ topic }) => topic))].sort(),
-        lagRecords,
-        behind:
-          lagRecords === 0
-            ? { seconds: 0, isMinimum: false }
-            : (ages.get(largestLagSeries[index] ?? CLUSTER) ?? null),
-        readPerSecond: consumed,
-        writtenPerSecond: produced,
-        zeroInSeconds: timeToZero({ lagRecords, consumed, produced }),
-        sampledAtMs: timeMs,
-      }
-    })
-  }
-
+export function createHistoryService(dependencies: HistoryDependencies): AppServices['history'] {
+  const { store, clock, latestSnapshot } = dependencies
   /** The statistics of all groups, computed once per snapshot. */
   const statsBySnapshot = new WeakMap<OffsetsSnapshot, Promise<GroupStats[]>>()
 
@@ -98,39 +44,12 @@ export function createHistoryService({
     groups: async ({ connectionId }) => {
       const snapshot = latestSnapshot(connectionId)
       if (snapshot === null) return []
-      const snapshotStats =
-        statsBySnapshot.get(snapshot) ?? groupStatsOf(connectionId, snapshot.groups, snapshot.timeMs)
+      const snapshotStats = statsBySnapshot.get(snapshot) ?? readGroupStats(store, connectionId, snapshot)
       statsBySnapshot.set(snapshot, snapshotStats)
       const stats = await snapshotStats
       return stats.toSorted((a, b) => (b.lagRecords ?? -1) - (a.lagRecords ?? -1))
     },
-    group: async ({ connectionId, groupId, partition, ...range }) => {
-      const buckets = bucketsOf(range)
-      const groupSeries: SeriesName = { groupId, topic: '', partition: -1 }
-      const series = partition === null ? groupSeries : { groupId, ...partition }
-      const points = await pointsOf(connectionId, series, buckets)
-      const snapshot = latestSnapshot(connectionId)
-      const sample = snapshot?.groups.find((group) => group.groupId === groupId)
-      const [stats = null] =
-        snapshot === null || sample === undefined
-          ? []
-          : await groupStatsOf(connectionId, [sample], snapshot.timeMs)
-      return {
-        points: points.map(
-          ({ timeMs, bucket }): GroupPoint => ({
-            timeMs,
-            lagRecords: bucket?.lag ?? null,
-            readPerSecond: bucket?.consumedPerSecond ?? null,
-            writtenPerSecond: bucket?.producedPerSecond ?? null,
-          }),
-        ),
-        behind:
-          snapshot === null || sample === undefined
-            ? []
-            : await readUnreadAges(store, { connectionId, sample, timeMs: snapshot.timeMs }),
-        stats,
-      }
-    },
+    group: (input) => readGroupHistory(dependencies, input),
     members: async ({ connectionId, groupId, fromMs, toMs }) => {
       const range = { fromS: Math.floor(fromMs / 1_000), toS: Math.ceil(toMs / 1_000) }
       const spans = await store.spans(connectionId, groupId, range)
@@ -141,7 +60,11 @@ export function createHistoryService({
       }))
     },
     cluster: async ({ connectionId, ...range }) => {
-      const points = await pointsOf(connectionId, CLUSTER, bucketsOf(range))
+      const points = await readPoints(store, {
+        connectionId,
+        series: CLUSTER,
+        range: bucketRangeOf(range, clock),
+      })
       return points.map(({ timeMs, bucket }) => ({
         timeMs,
         producedPerSecond: bucket?.producedPerSecond ?? null,
@@ -150,9 +73,9 @@ export function createHistoryService({
       }))
     },
     topics: async ({ connectionId, topics, ...range }) => {
-      const buckets = bucketsOf(range)
+      const buckets = bucketRangeOf(range, clock)
       const rates = await store.topicRates(connectionId, topics, buckets)
-      const clusterBuckets = await pointsOf(connectionId, CLUSTER, buckets)
+      const clusterBuckets = await readPoints(store, { connectionId, series: CLUSTER, range: buckets })
       // A topic has no samples while nothing is written to it.
       return topics.map((topic) =>
         clusterBuckets.map(({ bucket }) =>
@@ -163,6 +86,98 @@ export function createHistoryService({
       )
     },
   }
+}
+
+async function readGroupHistory(
+  { store, clock, latestSnapshot }: HistoryDependencies,
+  { connectionId, groupId, partition, ...range }: Parameters<AppServices['history']['group']>[0],
+) {
+  const buckets = bucketRangeOf(range, clock)
+  const groupSeries: SeriesName = { groupId, topic: '', partition: -1 }
+  const series = partition === null ? groupSeries : { groupId, ...partition }
+  const points = await readPoints(store, { connectionId, series, range: buckets })
+  const snapshot = latestSnapshot(connectionId)
+  const sample = snapshot?.groups.find((group) => group.groupId === groupId)
+  const [stats = null] =
+    snapshot === null || sample === undefined
+      ? []
+      : await readGroupStats(store, connectionId, { groups: [sample], timeMs: snapshot.timeMs })
+  return {
+    points: points.map(
+      ({ timeMs, bucket }): GroupPoint => ({
+        timeMs,
+        lagRecords: bucket?.lag ?? null,
+        readPerSecond: bucket?.consumedPerSecond ?? null,
+        writtenPerSecond: bucket?.producedPerSecond ?? null,
+      }),
+    ),
+    behind:
+      snapshot === null || sample === undefined
+        ? []
+        : await readUnreadAges(store, { connectionId, sample, timeMs: snapshot.timeMs }),
+    stats,
+  }
+}
+
+function bucketRangeOf(range: TimeRange, clock: Clock): BucketRange {
+  const firstS = Math.floor(range.fromMs / 1_000)
+  const toS = Math.ceil(range.toMs / 1_000)
+  const minimum =
+    firstS < Math.round(clock.nowMs() / 1_000) - FULL_DETAIL_S ? MIN_SUMMARY_BUCKET_S : MIN_BUCKET_S
+  const bucketS = Math.max(minimum, Math.ceil((toS - firstS) / range.pointCount))
+  // The start is a multiple of the bucket width, so that points keep their values when the range moves.
+  return { fromS: Math.floor(firstS / bucketS) * bucketS, toS, bucketS }
+}
+
+/** One value for each bucket; null where no sample exists. */
+async function readPoints(
+  store: HistoryStore,
+  {
+    connectionId,
+    series,
+    range,
+  }: { readonly connectionId: ConnectionId; readonly series: SeriesName; readonly range: BucketRange },
+) {
+  const storedBuckets = await store.buckets(connectionId, series, range)
+  const byIndex = new Map(storedBuckets.map((bucket) => [bucket.index, bucket]))
+  const count = Math.ceil((range.toS - range.fromS) / range.bucketS)
+  return Array.from({ length: count }, (_, index): { timeMs: number; bucket: Bucket | null } => ({
+    timeMs: Math.min(range.toS, range.fromS + (index + 1) * range.bucketS) * 1_000,
+    bucket: byIndex.get(index) ?? null,
+  }))
+}
+
+async function readGroupStats(
+  store: HistoryStore,
+  connectionId: ConnectionId,
+  { groups, timeMs }: Pick<OffsetsSnapshot, 'groups' | 'timeMs'>,
+) {
+  const totals = groups.map(({ groupId }): SeriesName => ({ groupId, topic: '', partition: -1 }))
+  const lastS = Math.round(timeMs / 1_000)
+  const largestLagSeries = groups.map(partitionWithLargestLag)
+  const ages = await store.ages(connectionId, {
+    names: largestLagSeries.flatMap((partition) => partition ?? []),
+    sinceS: lastS - HOUR_S,
+  })
+  const rates = await store.rates(connectionId, { names: totals, sinceS: lastS - RATE_WINDOW_S })
+  return groups.map((group, index): GroupStats => {
+    const { consumed = null, produced = null } = rates.get(totals[index] ?? CLUSTER) ?? {}
+    const { lagRecords } = sumOfLags(group.partitions.map((partition) => partition.lagRecords))
+    return {
+      groupId: group.groupId,
+      memberCount: group.members.length,
+      topics: [...new Set(group.partitions.map(({ topic }) => topic))].sort(),
+      lagRecords,
+      behind:
+        lagRecords === 0
+          ? { seconds: 0, isMinimum: false }
+          : (ages.get(largestLagSeries[index] ?? CLUSTER) ?? null),
+      readPerSecond: consumed,
+      writtenPerSecond: produced,
+      zeroInSeconds: timeToZero({ lagRecords, consumed, produced }),
+      sampledAtMs: timeMs,
+    }
+  })
 }
 
 /** The series of the partition with the largest lag; null without lag. */

@@ -26,7 +26,8 @@ import type { Snapshots } from './snapshots.ts'
 import { WaitingResets } from './waiting-resets.ts'
 
 type Service = AppServices['offsets']
-type PlanInput = Parameters<Service['plan']>[0]
+type InputOf<Method extends keyof Service> = Parameters<Service[Method]>[0]
+type PlanInput = InputOf<'plan'>
 
 export interface OffsetsServiceDependencies {
   readonly clock: Clock
@@ -34,6 +35,12 @@ export interface OffsetsServiceDependencies {
   readonly scan: AppServices['messages']['scan']
   readonly jobs: JobRunner
   readonly snapshots: Snapshots
+}
+
+interface Context extends OffsetsServiceDependencies {
+  readonly access: ClusterAccess
+  readonly groupChanges: GroupChanges
+  readonly waitingResets: WaitingResets
 }
 
 interface Plan extends ResetCommand {
@@ -47,71 +54,16 @@ export function createOffsetsService(
 ): Service {
   const { clock, scan, snapshots } = dependencies
   const waitingResets = new WaitingResets(dependencies)
-  const groupChanges = new GroupChanges(access, dependencies)
-
-  const createPlan = async (input: PlanInput, signal: AbortSignal): Promise<Plan> => {
-    const { connectionId, groupId, strategy, topics, selected, moved: manualOffsets } = input
-    const client = access.client(connectionId)
-    const fromFile = strategy.type === 'file' ? strategy.offsets : []
-    const additionalPartitions = [...(selected ?? []), ...manualOffsets, ...fromFile]
-    const positions = await readPositions(client, { groupId, topics, additionalPartitions }, signal)
-    const selectedKeys = selected === null ? null : new Set(selected.map(partitionKey))
-    const selectedPositions = positions.positions.filter(
-      (position) => selectedKeys === null || selectedKeys.has(partitionKey(position)),
-    )
-    const source = {
-      client,
-      connectionId,
-      scan,
-      clock,
-      signal,
-      snapshotOffsets: (id: string) => snapshots.offsetsOf({ connectionId, groupId }, id),
-    }
-    const manualOffsetByPartition = new Map(
-      manualOffsets.map((row) => [partitionKey(row), int64FromJson(row.offset)]),
-    )
-    const targets = new Map(await findTargets(source, strategy, selectedPositions))
-    for (const position of selectedPositions) {
-      const offset = manualOffsetByPartition.get(partitionKey(position))
-      if (offset !== undefined) targets.set(partitionKey(position), { type: 'offset', offset })
-    }
-    const partitions = positions.positions.map((position) =>
-      planOffset(position, targets.get(partitionKey(position))),
-    )
-    const { isShareGroup } = positions
-    const hasManualOffsets =
-      manualOffsets.length > 0 || partitions.some(({ note }) => note === 'no-timestamps')
-    const command = resetCommand(
-      { groupId, isShareGroup, strategy, partitions, hasManualOffsets, nowMs: clock.nowMs() },
-      access.address(connectionId),
-    )
-    return { positions, partitions, ...command }
+  const context = {
+    ...dependencies,
+    access,
+    waitingResets,
+    groupChanges: new GroupChanges(access, dependencies),
   }
-
-  /**
-   * Resolves the topics of a plan that selects all partitions. Call it before the members leave: an empty group without
-   * offsets has no topics. Partitions that are added to these topics later are included.
-   */
-  const topicsOf = ({ connectionId, groupId, topics }: PlanInput, signal: AbortSignal) =>
-    asAppErrors(`Reading ${groupId}`, async () => {
-      const { positions } = await readPositions(
-        access.client(connectionId),
-        { groupId, topics, additionalPartitions: [] },
-        signal,
-      )
-      return [...new Set([...topics, ...positions.map(({ topic }) => topic)])]
-    })
-
-  const guard = (input: {
-    readonly connectionId: ConnectionId
-    readonly groupId: string
-    readonly confirmation?: string | undefined
-  }) => access.guard({ ...input, action: 'change the offsets', objectName: input.groupId })
-
   return {
     plan: (input, { signal }) =>
       asAppErrors(`Planning the offsets of ${input.groupId}`, async () => {
-        const { positions, partitions, command, file } = await createPlan(input, signal)
+        const { positions, partitions, command, file } = await createPlan(context, input, signal)
         const members = positions.members.map(({ clientId, clientHost }) => ({ clientId, host: clientHost }))
         return { partitions: [...partitions], members, command, file }
       }),
@@ -132,124 +84,218 @@ export function createOffsetsService(
           ),
         )
       }),
-    apply: (input, { signal }) =>
-      asAppErrors('Changing offsets', async () => {
-        guard(input)
-        const { connectionId, groupId, offsets, reason } = input
-        return groupChanges.run(input, async () => {
-          const client = access.client(connectionId)
-          const positions = await readPositions(client, { groupId, additionalPartitions: offsets }, signal)
-          assertEmpty(positions, groupId)
-          const command = fileCommand(access, { connectionId, groupId, positions })
-          return { ...checkPlan(positions, offsets), reason, positions, command }
-        })
-      }),
-    applyWhenEmpty: async (input, { signal }) => {
-      guard(input)
-      const { connectionId, groupId, reason } = input
-      const client = access.client(connectionId)
-      const plan = input.selected === null ? { ...input, topics: await topicsOf(input, signal) } : input
-      waitingResets.start({
-        connectionId,
-        groupId,
-        countMembers: (signal) => countMembers(client, groupId, signal),
-        apply: (signal) =>
-          asAppErrors('Changing offsets', () =>
-            groupChanges.run(input, async () => {
-              const { positions, partitions, command } = await createPlan(plan, signal)
-              assertEmpty(positions, groupId)
-              return { reason, changes: changesOf(partitions), rejected: [], positions, command }
-            }),
-          ),
-      })
-      return {}
-    },
+    apply: (input, { signal }) => asAppErrors('Changing offsets', () => applyOffsets(context, input, signal)),
+    applyWhenEmpty: (input, { signal }) => applyWhenEmpty(context, input, signal),
     waiting: (input, { signal }) => waitingResets.watch(input, signal),
     stopWaiting: async (input) => {
       waitingResets.stop(input)
       return {}
     },
     snapshots: (input) => snapshots.list(input),
-    saveSnapshot: ({ connectionId, groupId, reason }, { signal }) =>
-      asAppErrors(`Reading the offsets of ${groupId}`, async () => {
-        const positions = await readPositions(
-          access.client(connectionId),
-          { groupId, additionalPartitions: [] },
-          signal,
-        )
-        const offsets = savedOffsets(positions, positions.positions)
-        if (offsets.every(({ offset }) => offset === null))
-          throw new AppError('not-found', `Group ${groupId} has no committed offsets.`)
-        return snapshots.save({ connectionId, groupId }, { reason, offsets })
-      }),
+    saveSnapshot: (input, { signal }) =>
+      asAppErrors(`Reading the offsets of ${input.groupId}`, () => saveSnapshot(context, input, signal)),
     restore: (input, { signal }) =>
-      asAppErrors('Restoring offsets', async () => {
-        guard(input)
-        const { connectionId, groupId, snapshotId } = input
-        return groupChanges.run(input, async () => {
-          const saved = await snapshots.offsetsOf({ connectionId, groupId }, snapshotId)
-          const client = access.client(connectionId)
-          const positions = await readPositions(client, { groupId, additionalPartitions: saved }, signal)
-          assertEmpty(positions, groupId)
-          assertNoNewCommits(positions, { saved, expected: input.expected ?? [] })
-          const command = fileCommand(access, { connectionId, groupId, positions })
-          return {
-            ...checkSnapshot(positions, saved),
-            action: 'Restore offsets',
-            reason: 'Restore snapshot',
-            positions,
-            command,
-          }
-        })
-      }),
+      asAppErrors('Restoring offsets', () => restoreSnapshot(context, input, signal)),
     deleteTopicOffsets: (input, { signal }) =>
-      asAppErrors('Deleting offsets', async () => {
-        guard(input)
-        const { connectionId, groupId, topic } = input
-        return groupChanges.run(input, async () => {
-          const positions = await readPositions(
-            access.client(connectionId),
-            { groupId, additionalPartitions: [] },
-            signal,
-          )
-          const changes = savedOffsets(
-            positions,
-            positions.positions.filter((one) => one.topic === topic && one.committedOffset !== null),
-          ).map((saved) => ({ ...saved, offset: null, metadata: '' }))
-          if (changes.length === 0)
-            throw new AppError('not-found', `Group ${groupId} has no offsets for ${topic}.`)
-          const tool = groupTool(positions)
-          const options = ['--group', groupId, '--delete-offsets', '--topic', topic]
-          const command = kafkaCommand(access.address(connectionId), [tool, ...options])
-          return {
-            action: 'Delete offsets',
-            reason: `Delete offsets of ${topic}`,
-            changes,
-            rejected: [],
-            positions,
-            command,
-          }
-        })
-      }),
+      asAppErrors('Deleting offsets', () => deleteTopicOffsets(context, input, signal)),
     removeMember: (input, { signal }) =>
-      asAppErrors('Removing the member', async () => {
-        const { connectionId, groupId, memberId, instanceId } = input
-        access.guard({ ...input, action: 'remove a member', objectName: groupId })
-        await access
-          .client(connectionId)
-          .admin.removeGroupMember(groupId, { memberId, instanceId }, { signal })
-        access.record({
-          connectionId,
-          action: 'Remove member',
-          objectName: groupId,
-          before: instanceId ?? memberId,
-          after: null,
-          error: null,
-          command: null,
-        })
-        return {}
-      }),
+      asAppErrors('Removing the member', () => removeMember(context, input, signal)),
   }
+}
+
+async function createPlan(
+  { access, clock, scan, snapshots }: Context,
+  input: PlanInput,
+  signal: AbortSignal,
+): Promise<Plan> {
+  const { connectionId, groupId, strategy, topics, selected, moved: manualOffsets } = input
+  const client = access.client(connectionId)
+  const fromFile = strategy.type === 'file' ? strategy.offsets : []
+  const additionalPartitions = [...(selected ?? []), ...manualOffsets, ...fromFile]
+  const positions = await readPositions(client, { groupId, topics, additionalPartitions }, signal)
+  const selectedKeys = selected === null ? null : new Set(selected.map(partitionKey))
+  const selectedPositions = positions.positions.filter(
+    (position) => selectedKeys === null || selectedKeys.has(partitionKey(position)),
+  )
+  const source = {
+    client,
+    connectionId,
+    scan,
+    clock,
+    signal,
+    snapshotOffsets: (id: string) => snapshots.offsetsOf({ connectionId, groupId }, id),
+  }
+  const manualOffsetByPartition = new Map(
+    manualOffsets.map((row) => [partitionKey(row), int64FromJson(row.offset)]),
+  )
+  const targets = new Map(await findTargets(source, strategy, selectedPositions))
+  for (const position of selectedPositions) {
+    const offset = manualOffsetByPartition.get(partitionKey(position))
+    if (offset !== undefined) targets.set(partitionKey(position), { type: 'offset', offset })
+  }
+  const partitions = positions.positions.map((position) =>
+    planOffset(position, targets.get(partitionKey(position))),
+  )
+  const { isShareGroup } = positions
+  const hasManualOffsets = manualOffsets.length > 0 || partitions.some(({ note }) => note === 'no-timestamps')
+  const command = resetCommand(
+    { groupId, isShareGroup, strategy, partitions, hasManualOffsets, nowMs: clock.nowMs() },
+    access.address(connectionId),
+  )
+  return { positions, partitions, ...command }
+}
+
+/**
+ * Resolves the topics of a plan that selects all partitions. Call it before the members leave: an empty group without
+ * offsets has no topics. Partitions that are added to these topics later are included.
+ */
+function resolveTopics(
+  access: ClusterAccess,
+  { connectionId, groupId, topics }: PlanInput,
+  signal: AbortSignal,
+) {
+  return asAppErrors(`Reading ${groupId}`, async () => {
+    const { positions } = await readPositions(
+      access.client(connectionId),
+      { groupId, topics, additionalPartitions: [] },
+      signal,
+    )
+    return [...new Set([...topics, ...positions.map(({ topic }) => topic)])]
+  })
+}
+
+function checkWriteGuard(
+  access: ClusterAccess,
+  input: {
+    readonly connectionId: ConnectionId
+    readonly groupId: string
+    readonly confirmation?: string | undefined
+  },
+): void {
+  access.guard({ ...input, action: 'change the offsets', objectName: input.groupId })
+}
+
+async function applyOffsets({ access, groupChanges }: Context, input: InputOf<'apply'>, signal: AbortSignal) {
+  checkWriteGuard(access, input)
+  const { connectionId, groupId, offsets, reason } = input
+  return groupChanges.run(input, async () => {
+    const client = access.client(connectionId)
+    const positions = await readPositions(client, { groupId, additionalPartitions: offsets }, signal)
+    assertEmpty(positions, groupId)
+    const command = fileCommand(access, { connectionId, groupId, positions })
+    return { ...checkPlan(positions, offsets), reason, positions, command }
+  })
+}
+
+async function applyWhenEmpty(context: Context, input: InputOf<'applyWhenEmpty'>, signal: AbortSignal) {
+  const { access, groupChanges, waitingResets } = context
+  checkWriteGuard(access, input)
+  const { connectionId, groupId, reason } = input
+  const client = access.client(connectionId)
+  const plan =
+    input.selected === null ? { ...input, topics: await resolveTopics(access, input, signal) } : input
+  waitingResets.start({
+    connectionId,
+    groupId,
+    countMembers: (signal) => countMembers(client, groupId, signal),
+    apply: (signal) =>
+      asAppErrors('Changing offsets', () =>
+        groupChanges.run(input, async () => {
+          const { positions, partitions, command } = await createPlan(context, plan, signal)
+          assertEmpty(positions, groupId)
+          return { reason, changes: changesOf(partitions), rejected: [], positions, command }
+        }),
+      ),
+  })
+  return {}
+}
+
+async function saveSnapshot(
+  { access, snapshots }: Context,
+  { connectionId, groupId, reason }: InputOf<'saveSnapshot'>,
+  signal: AbortSignal,
+) {
+  const positions = await readPositions(
+    access.client(connectionId),
+    { groupId, additionalPartitions: [] },
+    signal,
+  )
+  const offsets = savedOffsets(positions, positions.positions)
+  if (offsets.every(({ offset }) => offset === null))
+    throw new AppError('not-found', `Group ${groupId} has no committed offsets.`)
+  return snapshots.save({ connectionId, groupId }, { reason, offsets })
+}
+
+async function restoreSnapshot(
+  { access, groupChanges, snapshots }: Context,
+  input: InputOf<'restore'>,
+  signal: AbortSignal,
+) {
+  checkWriteGuard(access, input)
+  const { connectionId, groupId, snapshotId } = input
+  return groupChanges.run(input, async () => {
+    const saved = await snapshots.offsetsOf({ connectionId, groupId }, snapshotId)
+    const client = access.client(connectionId)
+    const positions = await readPositions(client, { groupId, additionalPartitions: saved }, signal)
+    assertEmpty(positions, groupId)
+    assertNoNewCommits(positions, { saved, expected: input.expected ?? [] })
+    const command = fileCommand(access, { connectionId, groupId, positions })
+    return {
+      ...checkSnapshot(positions, saved),
+      action: 'Restore offsets',
+      reason: 'Restore snapshot',
+      positions,
+      command,
+    }
+  })
+}
+
+async function deleteTopicOffsets(
+  { access, groupChanges }: Context,
+  input: InputOf<'deleteTopicOffsets'>,
+  signal: AbortSignal,
+) {
+  checkWriteGuard(access, input)
+  const { connectionId, groupId, topic } = input
+  return groupChanges.run(input, async () => {
+    const positions = await readPositions(
+      access.client(connectionId),
+      { groupId, additionalPartitions: [] },
+      signal,
+    )
+    const changes = savedOffsets(
+      positions,
+      positions.positions.filter((position) => position.topic === topic && position.committedOffset !== null),
+    ).map((saved) => ({ ...saved, offset: null, metadata: '' }))
+    if (changes.length === 0) throw new AppError('not-found', `Group ${groupId} has no offsets for ${topic}.`)
+    const tool = groupTool(positions)
+    const options = ['--group', groupId, '--delete-offsets', '--topic', topic]
+    const command = kafkaCommand(access.address(connectionId), [tool, ...options])
+    return {
+      action: 'Delete offsets',
+      reason: `Delete offsets of ${topic}`,
+      changes,
+      rejected: [],
+      positions,
+      command,
+    }
+  })
+}
+
+async function removeMember({ access }: Context, input: InputOf<'removeMember'>, signal: AbortSignal) {
+  const { connectionId, groupId, memberId, instanceId } = input
+  access.guard({ ...input, action: 'remove a member', objectName: groupId })
+  await access.client(connectionId).admin.removeGroupMember(groupId, { memberId, instanceId }, { signal })
+  access.record({
+    connectionId,
+    action: 'Remove member',
+    objectName: groupId,
+    before: instanceId ?? memberId,
+    after: null,
+    error: null,
+    command: null,
+  })
+  return {}
 }
 
 /** The partitions whose offset changes. If none changes, returns all, so that the result still lists their offsets. */

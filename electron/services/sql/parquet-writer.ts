@@ -1,7 +1,7 @@
 /**
- * Converts lines of JSON to Parquet files. The lines are split into files, called parts. DuckDB converts one part while
- * the next is being written. Column types are inferred and can change until the last record, so the parts stay on disk
- * and are converted again if a type changes.
+ * Converts lines of JSON to Parquet files. The lines are split into files, called parts. DuckDB converts up to two
+ * parts while the next one is being written. Column types are inferred and can change until the last record, so the
+ * parts stay on disk and are converted again if a type changes.
  */
 import { randomUUID } from 'node:crypto'
 import fs from 'node:fs'

@@ -1,7 +1,7 @@
 /** All partitions on one time axis. Only the visible rows are rendered. */
 import { useElementSize, useMergedRef } from '@mantine/hooks'
 import { defaultRangeExtractor, useVirtualizer } from '@tanstack/react-virtual'
-import { useMemo, useRef } from 'react'
+import { type RefObject, useMemo, useRef } from 'react'
 import type { PlannedOffset } from '#contract/offsets'
 import { AxisHeader } from './axis-header.tsx'
 import { AxisNames } from './axis-names.tsx'
@@ -42,32 +42,14 @@ export interface LanesPanelProps {
 }
 
 export function LanesPanel(props: LanesPanelProps) {
-  const { partitions, rows, axisWindow, isApplied, rowHeightPx, activeKey } = props
+  const { partitions, rows, axisWindow, isApplied } = props
   const scroller = useRef<HTMLDivElement>(null)
   const track = useRef<HTMLDivElement>(null)
   const { ref: sizeRef, width } = useElementSize<HTMLDivElement>()
   const { flagMs } = axisWindow
   const { fromMs, toMs } = axisWindow.window
   const axis = useMemo((): TimeAxis => ({ fromMs, toMs, widthPx: width }), [fromMs, toMs, width])
-  const activeIndex = rows.findIndex((row) => row.kind === 'partition' && rowKeyOf(row) === activeKey)
-  const virtualizer = useVirtualizer({
-    count: rows.length,
-    getScrollElement: () => scroller.current,
-    estimateSize: (index) => (rows[index]?.kind === 'topic' ? TOPIC_HEIGHT_PX : rowHeightPx),
-    getItemKey: (index) => {
-      const row = rows[index]
-      return row === undefined ? index : `${row.kind} ${rowKeyOf(row)}`
-    },
-    scrollPaddingStart: HEADER_HEIGHT_PX,
-    overscan: OVERSCAN_ROWS,
-    // Keep rendering the active row when it scrolls out of view, so that it keeps the focus.
-    rangeExtractor: (range) => {
-      const indexes = defaultRangeExtractor(range)
-      return activeIndex < 0 || indexes.includes(activeIndex)
-        ? indexes
-        : [...indexes, activeIndex].sort((a, b) => a - b)
-    },
-  })
+  const virtualizer = useRowVirtualizer(props, scroller)
   const items = virtualizer.getVirtualItems()
   const visibleRows = items.flatMap(({ index }): PartitionRow[] => {
     const row = rows[index]
@@ -198,6 +180,31 @@ export function LanesPanel(props: LanesPanelProps) {
       </div>
     </>
   )
+}
+
+function useRowVirtualizer(
+  { rows, rowHeightPx, activeKey }: LanesPanelProps,
+  scroller: RefObject<HTMLDivElement | null>,
+) {
+  const activeIndex = rows.findIndex((row) => row.kind === 'partition' && rowKeyOf(row) === activeKey)
+  return useVirtualizer({
+    count: rows.length,
+    getScrollElement: () => scroller.current,
+    estimateSize: (index) => (rows[index]?.kind === 'topic' ? TOPIC_HEIGHT_PX : rowHeightPx),
+    getItemKey: (index) => {
+      const row = rows[index]
+      return row === undefined ? index : `${row.kind} ${rowKeyOf(row)}`
+    },
+    scrollPaddingStart: HEADER_HEIGHT_PX,
+    overscan: OVERSCAN_ROWS,
+    // Keep rendering the active row when it scrolls out of view, so that it keeps the focus.
+    rangeExtractor: (range) => {
+      const indexes = defaultRangeExtractor(range)
+      return activeIndex < 0 || indexes.includes(activeIndex)
+        ? indexes
+        : [...indexes, activeIndex].sort((a, b) => a - b)
+    },
+  })
 }
 
 type RowProps = Parameters<typeof PartitionLaneRow>[0]
